@@ -6,8 +6,10 @@
 package io.processhub.cluster.hazelcast;
 
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.impl.proxy.MapProxyImpl;
 
@@ -19,9 +21,14 @@ record MemberTimer(IMap<?, ?> map, long millis) implements Executor {
 
 	@Override
 	public void execute(Runnable task) {
-		((MapProxyImpl<?, ?>) this.map).getNodeEngine()
-			.getExecutionService()
-			.schedule(task, this.millis, TimeUnit.MILLISECONDS);
+		try {
+			((MapProxyImpl<?, ?>) this.map).getNodeEngine()
+				.getExecutionService()
+				.schedule(task, this.millis, TimeUnit.MILLISECONDS);
+		}
+		catch (HazelcastInstanceNotActiveException | RejectedExecutionException ex) {
+			// The operations that the task would check fail by themselves
+		}
 	}
 
 }

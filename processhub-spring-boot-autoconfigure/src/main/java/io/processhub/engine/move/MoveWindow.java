@@ -25,6 +25,14 @@ final class MoveWindow {
 
 	private static final Duration QUICK = Duration.ofMillis(300);
 
+	/**
+	 * If batches are still slow after this much time in total, the processes are the
+	 * cause, and not a cold node.
+	 */
+	private static final Duration MAX_PACING = Duration.ofSeconds(30);
+
+	private Duration elapsed = Duration.ZERO;
+
 	private int size = MIN_SIZE;
 
 	private int inFlight;
@@ -44,7 +52,9 @@ final class MoveWindow {
 
 	void end(int processes, Duration duration) {
 		this.inFlight -= processes;
-		this.size = (duration.compareTo(QUICK) <= 0) ? this.size + processes : Math.max(MIN_SIZE, this.size / 2);
+		this.elapsed = this.elapsed.plus(duration);
+		boolean grows = duration.compareTo(QUICK) <= 0 || this.elapsed.compareTo(MAX_PACING) > 0;
+		this.size = grows ? this.size + processes : Math.max(MIN_SIZE, this.size / 2);
 	}
 
 }

@@ -35,6 +35,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Nodes;
 import io.processhub.observation.HubActivity;
+import io.processhub.strategy.HubView;
 import io.processhub.strategy.MigrationStrategy;
 import io.processhub.strategy.migration.ColdSwap;
 
@@ -198,7 +199,7 @@ public final class Mover {
 
 		private final Map<HubNode, MoveWindow> windows = new HashMap<>();
 
-		private final List<HubNode> targets = Mover.this.nodes.cluster().view().targets();
+		private final HubView view = Mover.this.nodes.cluster().view();
 
 		private final CompletableFuture<Void> done = new CompletableFuture<>();
 
@@ -222,7 +223,8 @@ public final class Mover {
 			List<PlannedBatch> ready = new ArrayList<>();
 			boolean finished;
 			synchronized (this) {
-				if (!this.targets.equals(Mover.this.nodes.cluster().view().targets())) {
+				HubView current = Mover.this.nodes.cluster().view();
+				if (!this.view.targets().equals(current.targets()) || !current.nodes().containsAll(this.view.nodes())) {
 					// Plan again, so that a paced round delays neither a failover nor a
 					// shutdown
 					this.parts.removeIf(this::isPaced);

@@ -170,9 +170,7 @@ public final class StoreStateWriter implements StateWriter {
 					StateSave state = new StateSave(save.id(), assignment.epoch(), save.revision(),
 							SnapshotFormat.toColumns(save.state()));
 					states.add(new StateCommit(state, save.changes()));
-					if (!save.changes().isEmpty()) {
-						this.store.commits().begin(state);
-					}
+					this.store.commits().begin(state);
 				}
 			}
 		}
@@ -309,9 +307,7 @@ public final class StoreStateWriter implements StateWriter {
 
 		private boolean save(String hub, StateSave save, Snapshot state) {
 			this.written = save;
-			// Register the save with InDoubtCommits until its outcome is known. That
-			// class tracks commits with durable messages, and the application may have
-			// sent some in this transaction even if the snapshot has none
+
 			StoreStateWriter.this.store.commits().begin(save);
 			return state.messages().isEmpty() ? this.transaction.save(hub, save)
 					: this.transaction.saveWithMessages(hub, new StateCommit(save, changes(state, save.revision())));

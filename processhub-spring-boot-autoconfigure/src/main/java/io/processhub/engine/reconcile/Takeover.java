@@ -53,6 +53,12 @@ public final class Takeover {
 
 	private static final Log logger = LogFactory.getLog(Takeover.class);
 
+	/**
+	 * A record that is still orphaned after this time is probably one that no node can
+	 * take over.
+	 */
+	private static final Duration RECENT_DEPARTURE = Duration.ofSeconds(5);
+
 	private final HubContext context;
 
 	private final Registry registry;
@@ -120,11 +126,14 @@ public final class Takeover {
 	}
 
 	/**
-	 * Return whether the registry still assigns processes to a departed node, although
-	 * the hub has the quorum to take them over.
+	 * Return whether the registry still assigns processes to a node that has just
+	 * departed, although the hub has the quorum to take them over.
 	 */
 	public boolean isPending() {
-		return this.nodes.cluster().quorum() && this.registry.nodes().stream().anyMatch(this.nodes::isDeparted);
+		return this.nodes.cluster().quorum() && this.registry.nodes()
+			.stream()
+			.map(this.nodes::departedAt)
+			.anyMatch((since) -> since != null && this.context.now() - since < RECENT_DEPARTURE.toNanos());
 	}
 
 	private boolean belongsHere(Cluster cluster, ProcessRecord record) {
@@ -185,8 +194,9 @@ public final class Takeover {
 			List<ProcessRecord> accepted = accepted(commit, from);
 			taken.addAll(accepted);
 			starts.add(this.activator.activate(accepted).thenAccept(failures::putAll).toCompletableFuture());
-			unanswered.removeAll(commit.replies().keySet());
-			this.busy.unmark(commit.replies().keySet());
+		}, (answered) -> {
+			unanswered.removeAll(answered);
+			this.busy.unmark(answered);
 		}).whenComplete((nothing, failure) -> {
 			this.busy.unmark(unanswered);
 			CompletableFuture.allOf(starts.toArray(CompletableFuture[]::new)).thenRun(() -> {

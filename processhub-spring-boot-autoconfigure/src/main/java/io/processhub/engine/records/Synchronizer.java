@@ -134,14 +134,18 @@ public final class Synchronizer {
 	/**
 	 * Change the directory as {@link #commit} does, but call the handler for each group
 	 * of slots as soon as they have answered. The calls do not overlap.
+	 * @param published receives the ids of each group once its changes are in the
+	 * registry
 	 * @return completes when all replies have been handled; exceptionally if any slot has
 	 * failed
 	 */
-	public CompletionStage<Void> commitBySlot(Collection<SlotOperation> operations, Consumer<DirectoryCommit> handler) {
+	public CompletionStage<Void> commitBySlot(Collection<SlotOperation> operations, Consumer<DirectoryCommit> handler,
+			Consumer<Set<String>> published) {
 		return new SlotwiseChange(this.context, this.directory, (replies) -> {
 			DirectoryCommit commit = new DirectoryCommit(this, replies);
 			handler.accept(commit);
 			applyAndPublish(commit.changes());
+			published.accept(replies.keySet());
 		}).send(operations);
 	}
 

@@ -11,11 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.processhub.store.StateSave;
 
 /**
- * Tracks <em>in-doubt</em> commits: transactions that save a state together with durable
- * messages, and whose outcome this node does not know. Such a commit may still take
- * effect after its instance has ended, so the next instance needs a higher epoch (fencing
- * token). With the same epoch, that instance could read the state from before the commit
- * and then overwrite the commit. Thread-safe.
+ * Tracks <em>in-doubt</em> commits: saves whose outcome this node does not know. Such a
+ * commit may still take effect after its instance has ended, so the next instance needs a
+ * higher epoch (fencing token). With the same epoch, that instance could read the state
+ * from before the commit and then overwrite the commit. Thread-safe.
  */
 public final class InDoubtCommits {
 

@@ -58,8 +58,8 @@ final class MessageQueues {
 	MessageQueues(JdbcTemplate jdbc, String table) {
 		this.product = SingletonSupplier.of(() -> StoreTemplate.product(jdbc));
 		this.readByArray = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()),
-				"SELECT M.* FROM UNNEST(?) U (RECIPIENT), LATERAL (" + SELECT + " FROM " + table + " WHERE PHASE = "
-						+ MessageRows.WAITING
+				"SELECT M.* FROM UNNEST(?::TEXT[]) U (RECIPIENT), LATERAL (" + SELECT + " FROM " + table
+						+ " WHERE PHASE = " + MessageRows.WAITING
 						+ " AND HUB_ID = ? AND PROCESS_ID BETWEEN RECIPIENT AND RECIPIENT AND ID > ? "
 						+ "ORDER BY PHASE, HUB_ID, PROCESS_ID, ID LIMIT ?) M");
 		this.selectBody = "SELECT BODY FROM " + table + " WHERE ID = ? AND BODY IS NOT NULL";

@@ -33,13 +33,18 @@ import org.springframework.jdbc.datasource.DataSourceUtils;
  */
 final class PostgresqlStatement {
 
+	/**
+	 * More executions than the default {@code prepareThreshold} of the driver.
+	 */
+	private static final int PROBES = 8;
+
 	private final StoreTemplate jdbc;
 
 	private final DataSource dataSource;
 
 	private final String sql;
 
-	private volatile @Nullable String withSettings;
+	private volatile @Nullable String settings;
 
 	PostgresqlStatement(DataSource dataSource, String sql) {
 		this.jdbc = new StoreTemplate(dataSource);
@@ -51,19 +56,27 @@ final class PostgresqlStatement {
 	 * Execute a statement that returns no rows.
 	 */
 	void execute(ArrayParameters parameters) {
-		query(parameters, (row) -> {
-		});
+		query(parameters, null);
 	}
 
-	void query(ArrayParameters parameters, RowCallbackHandler handler) {
+	void query(ArrayParameters parameters, @Nullable RowCallbackHandler handler) {
 		Connection connection = DataSourceUtils.getConnection(this.dataSource);
-		try (PreparedStatement statement = connection.prepareStatement(withSettings(connection))) {
-			parameters.bind(statement);
-			statement.execute();
-			if (statement.getMoreResults()) {
-				ResultSet rows = statement.getResultSet();
-				while (rows.next()) {
-					handler.processRow(rows);
+		try {
+			// With some options, the driver confuses the columns of two queries. Those
+			// options also rule out auto-commit
+			boolean separate = handler != null && !connection.getAutoCommit();
+			if (separate) {
+				this.jdbc.execute(settings(connection));
+			}
+			try (PreparedStatement statement = connection
+				.prepareStatement(separate ? this.sql : settings(connection) + "; " + this.sql)) {
+				parameters.bind(statement);
+				statement.execute();
+				if (handler != null && (separate || statement.getMoreResults())) {
+					ResultSet rows = statement.getResultSet();
+					while (rows.next()) {
+						handler.processRow(rows);
+					}
 				}
 			}
 		}
@@ -75,21 +88,41 @@ final class PostgresqlStatement {
 		}
 	}
 
-	private String withSettings(Connection connection) throws SQLException {
-		String text = this.withSettings;
+	/**
+	 * Return whether the driver runs both parts of a statement as one transaction in
+	 * auto-commit mode. Options such as {@code preferQueryMode} can separate the parts,
+	 * some of them only once the server has prepared the statement.
+	 */
+	static boolean keepsSettingsWithAutoCommit(Connection connection) throws SQLException {
+		for (int i = 0; i < PROBES; i++) {
+			try (PreparedStatement probe = connection
+				.prepareStatement("SELECT SET_CONFIG('lock_timeout', '54321', TRUE); SELECT CURRENT_SETTING(?)")) {
+				probe.setString(1, "lock_timeout");
+				probe.execute();
+				ResultSet setting = probe.getMoreResults() ? probe.getResultSet() : null;
+				if (setting == null || !setting.next() || !setting.getString(1).startsWith("54321")) {
+					return false;
+				}
+			}
+		}
+		return true;
+	}
+
+	private String settings(Connection connection) throws SQLException {
+		String text = this.settings;
 		if (text == null) {
-			Map<String, Object> settings = new TreeMap<>(Map.of("enable_seqscan", "off", "enable_sort", "off", "jit",
+			Map<String, Object> values = new TreeMap<>(Map.of("enable_seqscan", "off", "enable_sort", "off", "jit",
 					"off", "plan_cache_mode", "force_generic_plan", "idle_in_transaction_session_timeout",
 					ReadCommittedTransactions.idleMillis(connection)));
 			int timeout = StoreTemplate.timeoutSeconds(connection);
 			if (timeout > 0) {
-				settings.put("statement_timeout", timeout + "s");
+				values.put("statement_timeout", timeout + "s");
 			}
-			text = settings.entrySet()
+			text = values.entrySet()
 				.stream()
 				.map((setting) -> "SET_CONFIG('%s', '%s', TRUE)".formatted(setting.getKey(), setting.getValue()))
-				.collect(Collectors.joining(", ", "SELECT ", "; " + this.sql));
-			this.withSettings = text;
+				.collect(Collectors.joining(", ", "SELECT ", ""));
+			this.settings = text;
 		}
 		return text;
 	}

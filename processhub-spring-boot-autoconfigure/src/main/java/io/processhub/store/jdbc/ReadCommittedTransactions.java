@@ -136,7 +136,8 @@ final class ReadCommittedTransactions extends TransactionTemplate {
 	private boolean detectDefaults(Connection connection) throws SQLException {
 		this.readCommitted = connection.getTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED;
 		this.postgresql = "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());
-		this.readsNeedTransaction = !connection.getAutoCommit() || (this.postgresql && !this.readCommitted);
+		this.readsNeedTransaction = !connection.getAutoCommit() || (this.postgresql
+				&& !(this.readCommitted && PostgresqlStatement.keepsSettingsWithAutoCommit(connection)));
 		if (this.postgresql) {
 			this.idleMillis = idleMillis(connection);
 		}

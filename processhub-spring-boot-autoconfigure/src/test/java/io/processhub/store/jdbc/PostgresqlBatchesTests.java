@@ -27,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
@@ -122,6 +124,27 @@ class PostgresqlBatchesTests {
 		assertThat(this.store.messages().save(HUB, List.of(fenced, commit("b", 1, message("new")), retried)))
 			.containsExactly(false, true, true);
 		assertThat(waiting()).extracting(StoredMessage::key).containsExactly(null, "new");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "prepareThreshold=5", "prepareThreshold=-1", "stringtype=unspecified",
+			"preferQueryMode=simple", "autosave=always", "binaryTransfer=false" })
+	void serverHasATimeoutWithAnyDriverOption(String option) {
+		for (String table : List.of("PROCESS", "MESSAGE")) {
+			this.jdbc.execute("ALTER TABLE PROCESSHUB_" + table
+					+ " ADD CHECK (CURRENT_SETTING('statement_timeout') = '29s') NOT VALID");
+		}
+		try (HikariDataSource connections = new HikariDataSource()) {
+			connections.setJdbcUrl(this.server.url() + "&socketTimeout=30&" + option);
+			connections.setMaximumPoolSize(1);
+			this.store = store(connections);
+			for (int round = 1; round <= 10; round++) {
+				runEachStatement(round);
+				this.store.messages().add(HUB, List.of(message(null)));
+			}
+			assertThat(waiting()).hasSize(10);
+			assertThat(this.store.state(HUB, "a").state()).containsExactly(0);
+		}
 	}
 
 	@Test
