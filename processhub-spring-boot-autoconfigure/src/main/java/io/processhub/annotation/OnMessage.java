@@ -36,9 +36,9 @@ public @interface OnMessage {
 	 * Whether the method leaves the state of the process unchanged, so that its reply can
 	 * be sent immediately. With {@link Durability#CLUSTER} and {@link Durability#STORE},
 	 * the reply then waits neither for a save nor for a confirmation that this node still
-	 * owns the process. As a result, the reply can be stale on a node that has not yet
-	 * detected that it is isolated. If the method does change the state, that change may
-	 * be lost.
+	 * owns the process, although it does wait until earlier changes have been saved. The
+	 * reply can be stale on a node that has not yet detected that it is isolated. If the
+	 * method does change the state, that change may be lost.
 	 * @return whether the method is read-only
 	 */
 	boolean readOnly() default false;

@@ -68,7 +68,7 @@ class ConfigurationMistakeTests {
 						""", "There is no property 'processhub.claster.name'", "Did you mean 'cluster'?",
 						"The properties under 'processhub' are 'accept-processes', 'cluster', 'dashboard', 'enabled', "
 								+ "'executor', 'hubs', 'messages', 'node-name', 'observations', 'readiness-follows-quorum', "
-								+ "'show-states', 'store'."),
+								+ "'show-states', 'store', 'warm-up'."),
 				new Mistake("hubs that are a text", """
 						processhub:
 						  hubs: orders
