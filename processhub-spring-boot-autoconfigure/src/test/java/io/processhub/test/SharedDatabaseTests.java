@@ -5,14 +5,18 @@
 
 package io.processhub.test;
 
+import java.time.Clock;
 import java.time.Duration;
 
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.annotation.Durability;
@@ -21,6 +25,8 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.jdbc.JdbcProcessStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,12 +35,22 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SharedDatabaseTests {
 
+	private final EmbeddedDatabase database = new EmbeddedDatabaseBuilder().generateUniqueName(true)
+		.setType(EmbeddedDatabaseType.H2)
+		.addScript("io/processhub/store/jdbc/schema-h2.sql")
+		.build();
+
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class, ProcessStoreAutoConfiguration.class,
-				ProcessHubAutoConfiguration.class, ProcessHubTestAutoConfiguration.class))
-		.withPropertyValues("processhub-test.time=system", "processhub.store.type=jdbc",
-				"spring.datasource.url=jdbc:h2:mem:shared-by-contexts;DB_CLOSE_DELAY=-1")
+		.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class,
+				ProcessHubTestAutoConfiguration.class))
+		.withPropertyValues("processhub-test.time=system")
+		.withBean(ProcessStore.class, () -> new JdbcProcessStore(this.database, "PROCESSHUB_", Clock.systemUTC()))
 		.withUserConfiguration(Tally.class);
+
+	@AfterEach
+	void shutdown() {
+		this.database.shutdown();
+	}
 
 	@Test
 	void callIsNotMistakenForARetryFromAnEarlierContext() {
