@@ -214,6 +214,9 @@ public final class Slot {
 		if (current != null && current.state() != ProcessState.FAILED) {
 			return refused(current);
 		}
+		if (current != null && current.incarnation() != claim.token()) {
+			this.tombstones.addReplaced(current);
+		}
 		dropReplicas(claim.id());
 		long epoch = nextEpoch(claim.node(), claim.token());
 		byte[] state = (current != null && current.spec().type().equals(claim.spec().type()))
@@ -350,7 +353,7 @@ public final class Slot {
 	 * the slot has the first instance of the same incarnation.
 	 */
 	private boolean canAdd(ProcessRecord record) {
-		if (this.tombstones.contains(record)) {
+		if (this.tombstones.contains(record) || this.tombstones.isReplaced(record)) {
 			return false;
 		}
 		ProcessRecord process = this.records.get(record.process());
@@ -457,6 +460,9 @@ public final class Slot {
 		for (ProcessRecord ours : List.copyOf(this.records.values())) {
 			if (other.tombstones.contains(ours) && this.records.containsKey(ours.id())) {
 				removed(ours);
+			}
+			else if (ours.replicaNumber() == 0 && other.tombstones.isReplaced(ours)) {
+				abandoned(ours);
 			}
 		}
 		for (ProcessRecord theirs : sortByReplicaNumber(other.records.values())) {

@@ -8,6 +8,7 @@ package io.processhub.directory;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
+import io.processhub.ProcessState;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
@@ -23,10 +24,28 @@ final class SlotTombstones {
 	 */
 	static final int CAPACITY = 512;
 
+	/**
+	 * A prefix that no process id has, because ids do not begin with a blank.
+	 */
+	private static final String REPLACED = " replaced ";
+
 	private final Set<Long> removed = new LinkedHashSet<>();
 
 	void add(String id, long incarnation) {
 		add(Slots.digest(id, incarnation));
+	}
+
+	/**
+	 * Record that a permanently failed process has been started again as a new
+	 * incarnation. Only the failed record is obsolete: an ordinary tombstone would also
+	 * delete the stored state, which the new incarnation inherits.
+	 */
+	void addReplaced(ProcessRecord failed) {
+		add(REPLACED + failed.process(), failed.incarnation());
+	}
+
+	boolean isReplaced(ProcessRecord record) {
+		return record.state() == ProcessState.FAILED && contains(REPLACED + record.process(), record.incarnation());
 	}
 
 	private void add(Long removal) {

@@ -79,6 +79,19 @@ class SlotTests {
 	}
 
 	@Test
+	void failedRecordDoesNotReturnAfterItsSuccessorWasStopped() {
+		change(claim("a", "n1", 11));
+		change(new SlotOperation.UpdateStatus("a", 1, ProcessState.FAILED, 7));
+		Slot isolated = copy(this.slot);
+		change(claim("a", "n2", 22));
+		change(new SlotOperation.Remove("a", 0));
+		this.slot.merge(isolated);
+		assertThat(find("a")).isNull();
+		isolated.merge(this.slot);
+		assertThat(find(isolated, "a")).isNull();
+	}
+
+	@Test
 	void assignTakesTheNextEpochAndKeepsTheRestarts() {
 		change(claim("a", "n1", 11));
 		change(new SlotOperation.UpdateStatus("a", 1, ProcessState.RUNNING, 4));
