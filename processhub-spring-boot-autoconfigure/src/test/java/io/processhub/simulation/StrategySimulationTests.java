@@ -197,6 +197,11 @@ class StrategySimulationTests {
 	}
 
 	@Test
+	void nodeThatShutDownDuringAPartitionDoesNotCountAsLostAfterTheMerge() {
+		assertThat(SimulationRun.of(Course.standard(1798463447L), plan(HASHING, PUBSUB, DYNAMIC)).failure()).isNull();
+	}
+
+	@Test
 	void stateThatIsLeftBehindIsFound() {
 		PlantedBugTests.assertFound("I4",
 				plan((move) -> move.stopHere()

@@ -115,6 +115,12 @@ public final class Nodes {
 
 	private final Quorum quorum;
 
+	/**
+	 * The member id under which this node has recorded the lost nodes. A merge changes
+	 * the id.
+	 */
+	private String memberOfHistory;
+
 	private final Heartbeats heartbeats;
 
 	private final Withdrawal withdrawal;
@@ -180,6 +186,7 @@ public final class Nodes {
 				SharedSettings.NONE, new Topology(Map.of(local.id(), traits), List.of(), context.types()),
 				ReplicatedTypes.NONE);
 		this.nodesById = Map.of(local.id(), local);
+		this.memberOfHistory = membership.local();
 	}
 
 	public Cluster cluster() {
@@ -187,7 +194,12 @@ public final class Nodes {
 	}
 
 	public synchronized Announcement self() {
-		return new Announcement(this.self, this.quorum.snapshot(this.scheduler.nanoTime(), this.cluster.quorum()));
+		Quorum.Snapshot history = this.quorum.snapshot(this.scheduler.nanoTime(), this.cluster.quorum());
+		// A request can arrive between a merge and resetAfterMerge(). The nodes that were
+		// lost before the merge may have shut down in order
+		boolean merged = !this.memberOfHistory.equals(this.membership.local());
+		return new Announcement(this.self,
+				merged ? new Quorum.Snapshot(history.resets(), history.largest(), Map.of()) : history);
 	}
 
 	public HubNode node(String nodeId) {
@@ -363,6 +375,7 @@ public final class Nodes {
 			// partition does not change that
 			this.silent.values().removeIf((silence) -> silence < MAX_UNANSWERED);
 			this.quorum.clearLost();
+			this.memberOfHistory = this.membership.local();
 		}
 		refresh();
 		return announce();
