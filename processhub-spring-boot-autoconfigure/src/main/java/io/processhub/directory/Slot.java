@@ -173,7 +173,7 @@ public final class Slot {
 		}
 		if (operation instanceof SlotOperation.Remove remove) {
 			return (remove.expectedEpoch() != 0 && remove.expectedEpoch() != current.epoch()) ? refused(current)
-					: removed(current);
+					: stopped(current);
 		}
 		if (operation instanceof SlotOperation.Abandon abandon) {
 			return (abandon.expectedEpoch() != current.epoch()) ? refused(current) : abandoned(current);
@@ -215,7 +215,7 @@ public final class Slot {
 			return refused(current);
 		}
 		if (current != null && current.incarnation() != claim.token()) {
-			this.tombstones.addReplaced(current);
+			this.tombstones.addReplaced(current, claim.token());
 		}
 		dropReplicas(claim.id());
 		long epoch = nextEpoch(claim.node(), claim.token());
@@ -323,6 +323,11 @@ public final class Slot {
 			}
 		}
 		return null;
+	}
+
+	private Outcome stopped(ProcessRecord current) {
+		this.tombstones.addPredecessorsOf(current);
+		return removed(current);
 	}
 
 	private Outcome removed(ProcessRecord current) {

@@ -24,10 +24,13 @@ final class SlotTombstones {
 	 */
 	static final int CAPACITY = 512;
 
-	/**
-	 * A prefix that no process id has, because ids do not begin with a blank.
-	 */
+	// No process id has one of these prefixes, because ids do not begin with a blank
+
 	private static final String REPLACED = " replaced ";
+
+	private static final String SUCCESSOR = " successor ";
+
+	private static final String SUCCESSOR_STOPPED = " successor stopped ";
 
 	private final Set<Long> removed = new LinkedHashSet<>();
 
@@ -40,12 +43,28 @@ final class SlotTombstones {
 	 * incarnation. Only the failed record is obsolete: an ordinary tombstone would also
 	 * delete the stored state, which the new incarnation inherits.
 	 */
-	void addReplaced(ProcessRecord failed) {
+	void addReplaced(ProcessRecord failed, long successor) {
 		add(REPLACED + failed.process(), failed.incarnation());
+		add(SUCCESSOR + failed.process(), successor);
 	}
 
+	/**
+	 * Extend the stop of a process to the incarnations that it has replaced, if any.
+	 */
+	void addPredecessorsOf(ProcessRecord stopped) {
+		if (contains(SUCCESSOR + stopped.process(), stopped.incarnation())) {
+			add(SUCCESSOR_STOPPED + stopped.process(), 0);
+		}
+	}
+
+	/**
+	 * Return whether a record is obsolete because its incarnation has been replaced. A
+	 * record from before the failure stays valid until the successor is stopped, because
+	 * its instance may still run on the other side of a network partition.
+	 */
 	boolean isReplaced(ProcessRecord record) {
-		return record.state() == ProcessState.FAILED && contains(REPLACED + record.process(), record.incarnation());
+		return contains(REPLACED + record.process(), record.incarnation())
+				&& (record.state() == ProcessState.FAILED || contains(SUCCESSOR_STOPPED + record.process(), 0));
 	}
 
 	private void add(Long removal) {

@@ -92,6 +92,30 @@ class SlotTests {
 	}
 
 	@Test
+	void predecessorThatStillRunsInAStaleCopyDoesNotReturnAfterTheStop() {
+		change(claim("a", "n1", 11));
+		Slot isolated = copy(this.slot);
+		change(new SlotOperation.UpdateStatus("a", 1, ProcessState.FAILED, 7));
+		change(claim("a", "n2", 22));
+		change(new SlotOperation.Remove("a", 0));
+		this.slot.merge(isolated);
+		assertThat(find("a")).isNull();
+		isolated.merge(this.slot);
+		assertThat(find(isolated, "a")).isNull();
+	}
+
+	@Test
+	void predecessorThatStillRunsIsKeptUnlessTheProcessWasStopped() {
+		change(claim("a", "n1", 11));
+		Slot isolated = copy(this.slot);
+		change(new SlotOperation.UpdateStatus("a", 1, ProcessState.FAILED, 7));
+		change(claim("a", "n2", 22));
+		change(new SlotOperation.RemoveIncarnation("a", 22));
+		isolated.merge(this.slot);
+		assertThat(find(isolated, "a").incarnation()).isEqualTo(11);
+	}
+
+	@Test
 	void assignTakesTheNextEpochAndKeepsTheRestarts() {
 		change(claim("a", "n1", 11));
 		change(new SlotOperation.UpdateStatus("a", 1, ProcessState.RUNNING, 4));
