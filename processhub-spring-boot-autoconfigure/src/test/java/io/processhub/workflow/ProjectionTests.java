@@ -6,6 +6,7 @@
 package io.processhub.workflow;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,6 +24,8 @@ import io.processhub.directory.Slots;
 import io.processhub.process.ProcessContext;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.SleepRequest;
+import io.processhub.store.StateSave;
+import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 import io.processhub.workflow.Clerk.Declined;
@@ -141,6 +144,22 @@ class ProjectionTests extends AbstractWorkflowTests {
 		store.sleep(this.hub.hubId(), List.of(new SleepRequest(damaged, 1, null)));
 		this.hub.call(ID, "a").join();
 		assertThat(this.hub.reproject("listed").join()).isOne();
+		this.time.advance(Duration.ofDays(91));
+		assertThat(isStored(ID)).isFalse();
+		assertThat(store.contains(this.hub.hubId(), damaged)).isTrue();
+	}
+
+	@Test
+	void unreadableRemindersDoNotStopExpiry(@Autowired ProcessStore store) {
+		String damaged = "listed-0";
+		byte[] spec = "{\"type\":\"listed\",\"restart\":\"PERMANENT\",\"shutdownTimeout\":1}"
+			.getBytes(StandardCharsets.UTF_8);
+		store.take(this.hub.hubId(),
+				List.of(new TakeRequest(damaged, Slots.of(damaged), 1, 1, "node", spec, TakeCause.STARTED)));
+		store.save(this.hub.hubId(),
+				List.of(new StateSave(damaged, 1, 1, new StoredState(0, null, new byte[] { -1 }))));
+		store.sleep(this.hub.hubId(), List.of(new SleepRequest(damaged, 1, null)));
+		this.hub.call(ID, "a").join();
 		this.time.advance(Duration.ofDays(91));
 		assertThat(isStored(ID)).isFalse();
 		assertThat(store.contains(this.hub.hubId(), damaged)).isTrue();

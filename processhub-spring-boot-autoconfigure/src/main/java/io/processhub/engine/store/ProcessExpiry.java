@@ -22,6 +22,7 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.StoredState;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 
@@ -116,8 +117,18 @@ public final class ProcessExpiry {
 	 */
 	private boolean hasWork(ProcessStore store, String id) {
 		String hub = this.context.hubId();
-		return !SnapshotFormat.fromColumns(store.state(hub, id)).reminders().isEmpty() || (this.hasMessages
+		return mayHaveReminders(id, store.state(hub, id)) || (this.hasMessages
 				&& UNHANDLED.stream().anyMatch((status) -> !store.messages().listOf(hub, status, id, 0, 1).isEmpty()));
+	}
+
+	private boolean mayHaveReminders(String id, StoredState state) {
+		try {
+			return !SnapshotFormat.fromColumns(state).reminders().isEmpty();
+		}
+		catch (RuntimeException ex) {
+			this.store.projected().warnSkipped(id, "reminders", ex);
+			return true;
+		}
 	}
 
 	private record Rule(ProcessType type, String prefix, Duration after) {

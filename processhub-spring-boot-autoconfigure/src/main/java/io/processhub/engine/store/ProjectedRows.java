@@ -176,10 +176,14 @@ public final class ProjectedRows {
 			return typeOf(process) == type;
 		}
 		catch (RuntimeException ex) {
-			this.warnings.warn(() -> "Hub '%s' skips the stored process '%s', because its spec cannot be read: %s"
-				.formatted(this.context.hubId(), process.id(), ErrorText.withRoot(ex)));
+			warnSkipped(process.id(), "spec", ex);
 			return false;
 		}
+	}
+
+	void warnSkipped(String id, String unreadablePart, RuntimeException failure) {
+		this.warnings.warn(() -> "Hub '%s' skips the stored process '%s', because its %s cannot be read: %s"
+			.formatted(this.context.hubId(), id, unreadablePart, ErrorText.withRoot(failure)));
 	}
 
 	private @Nullable ProcessType typeOf(StoredProcess process) {
