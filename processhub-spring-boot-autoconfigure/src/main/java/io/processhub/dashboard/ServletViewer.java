@@ -11,6 +11,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.servlet.AsyncContext;
+import jakarta.servlet.AsyncEvent;
+import jakarta.servlet.AsyncListener;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 
@@ -22,7 +24,7 @@ import jakarta.servlet.WriteListener;
  * another one writing increments {@link #demand} and returns, and the writing thread does
  * the additional work.
  */
-final class ServletViewer implements Viewer, WriteListener {
+final class ServletViewer implements Viewer, WriteListener, AsyncListener {
 
 	private final String hub;
 
@@ -59,6 +61,7 @@ final class ServletViewer implements Viewer, WriteListener {
 	 */
 	void open() {
 		try {
+			this.request.addListener(this);
 			this.output.setWriteListener(this);
 		}
 		catch (IllegalStateException ex) {
@@ -102,6 +105,27 @@ final class ServletViewer implements Viewer, WriteListener {
 	@Override
 	public void onError(Throwable error) {
 		end();
+	}
+
+	@Override
+	public void onError(AsyncEvent event) {
+		// Unless the request is completed during this callback, the container passes
+		// the disconnect to the error page of the application
+		this.ended = true;
+		complete();
+	}
+
+	@Override
+	public void onComplete(AsyncEvent event) {
+		this.ended = true;
+	}
+
+	@Override
+	public void onTimeout(AsyncEvent event) {
+	}
+
+	@Override
+	public void onStartAsync(AsyncEvent event) {
 	}
 
 	private void write() {

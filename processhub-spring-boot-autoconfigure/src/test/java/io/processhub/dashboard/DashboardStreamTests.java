@@ -21,9 +21,11 @@ import java.util.Iterator;
 import java.util.stream.Stream;
 
 import com.jayway.jsonpath.JsonPath;
+import jakarta.servlet.Servlet;
 import org.apache.catalina.Context;
 import org.apache.catalina.LifecycleException;
 import org.apache.catalina.startup.Tomcat;
+import org.apache.tomcat.util.descriptor.web.ErrorPage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,11 @@ import static io.processhub.dashboard.FakeHub.ONE;
 import static io.processhub.dashboard.FakeHub.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 
 /**
  * Tests for {@link DashboardFeed} and {@link Viewer}, in a real web server.
@@ -52,6 +58,8 @@ class DashboardStreamTests {
 
 	private final Tomcat tomcat = new Tomcat();
 
+	private final Servlet errorServlet = mock();
+
 	@BeforeEach
 	void start(@TempDir Path directory) throws LifecycleException {
 		this.tomcat.setSilent(true);
@@ -62,6 +70,11 @@ class DashboardStreamTests {
 		Tomcat.addServlet(context, "dashboard", new DashboardServlet(this.hub.hubs, this.feed, true, false, ""))
 			.setAsyncSupported(true);
 		context.addServletMapping("/processhub/*", "dashboard");
+		Tomcat.addServlet(context, "error", this.errorServlet).setAsyncSupported(true);
+		context.addServletMapping("/error", "error");
+		ErrorPage errorPage = new ErrorPage();
+		errorPage.setLocation("/error");
+		context.addErrorPage(errorPage);
 		this.tomcat.start();
 		this.feed.start();
 		this.hub.run(ONE, "a", "b");
@@ -95,6 +108,16 @@ class DashboardStreamTests {
 		await().until(() -> threads().count() == 1);
 		stream.body().close();
 		await().atMost(Duration.ofSeconds(30)).until(() -> threads().count() == 0);
+	}
+
+	@Test
+	void disconnectDoesNotReachTheErrorPageOfTheApplication() throws Exception {
+		for (int i = 0; i < 10; i++) {
+			open().body().close();
+		}
+		await().atMost(Duration.ofSeconds(30)).until(() -> threads().count() == 0);
+		this.tomcat.getConnector().stop();
+		then(this.errorServlet).should(never()).service(any(), any());
 	}
 
 	@Test
