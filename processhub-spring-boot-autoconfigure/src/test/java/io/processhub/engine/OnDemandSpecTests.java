@@ -6,6 +6,7 @@
 package io.processhub.engine;
 
 import java.time.Duration;
+import java.util.List;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
 import io.processhub.cluster.Lane;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterCodec;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.supervisor.definition.OnDemand;
@@ -35,6 +37,7 @@ class OnDemandSpecTests {
 	@BeforeEach
 	void join() {
 		this.cluster.durability = Durability.STORE;
+		this.cluster.codec = HazelcastClusterCodec.create("test", List.of(), getClass().getClassLoader());
 		this.cluster.onDemand = new OnDemand("p*", Duration.ofMinutes(1));
 		this.caller = this.cluster.join("m1");
 		this.host = this.cluster.join("m2");
@@ -43,13 +46,27 @@ class OnDemandSpecTests {
 
 	@Test
 	void callThatReachesTheNodeOfAStoppedProcessStartsItWithItsSpec() {
-		this.cluster.startOn(this.host);
-		this.cluster.lost.add(MessageKind.CHANGES);
-		this.cluster.await(this.host.hub.stop(this.spec.id()));
-		this.cluster.lost.clear();
-		assertThat(this.caller.hub.contains(this.spec.id())).isTrue();
+		stopUnnoticedByTheCaller();
 		assertThat(this.cluster.<Long>await(this.caller.hub.call(this.spec, "add"))).isOne();
 		assertThat(this.host.hub.lookup(this.spec.id()).orElseThrow().spec().argument()).isEqualTo("argument");
+	}
+
+	@Test
+	void messageThatReachesTheNodeOfAStoppedProcessStartsItWithItsSpec() {
+		stopUnnoticedByTheCaller();
+		this.caller.hub.send(this.spec.withTag("tag").withShutdownTimeout(Duration.ofSeconds(7)), "add");
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(this.host.hub.lookup(this.spec.id()).orElseThrow().spec())
+			.extracting(ProcessSpec::argument, ProcessSpec::tag, ProcessSpec::shutdownTimeout)
+			.containsExactly("argument", "tag", Duration.ofSeconds(7));
+		assertThat(this.cluster.<Long>await(this.caller.hub.call(this.spec.id(), "add"))).isEqualTo(2);
+	}
+
+	@Test
+	void specThatCannotBeSerializedDoesNotAffectAMessageToARunningProcess() {
+		this.cluster.startOn(this.host);
+		this.caller.hub.send(this.spec.withArgument(Thread.currentThread()), "add");
+		assertThat(this.cluster.<Long>await(this.caller.hub.call(this.spec.id(), "add"))).isEqualTo(2);
 	}
 
 	@Test
@@ -75,6 +92,14 @@ class OnDemandSpecTests {
 		this.cluster.advance(Duration.ofMillis(100));
 		assertThat(this.cluster.sent(MessageKind.FLUSHED)).hasSize(1);
 		assertThat(this.cluster.made).isZero();
+	}
+
+	private void stopUnnoticedByTheCaller() {
+		this.cluster.startOn(this.host);
+		this.cluster.lost.add(MessageKind.CHANGES);
+		this.cluster.await(this.host.hub.stop(this.spec.id()));
+		this.cluster.lost.clear();
+		assertThat(this.caller.hub.contains(this.spec.id())).isTrue();
 	}
 
 }

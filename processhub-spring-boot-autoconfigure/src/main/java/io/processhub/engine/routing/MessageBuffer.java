@@ -379,8 +379,9 @@ final class MessageBuffer {
 	private boolean create(String id) {
 		Queue queue = this.queues.get(id);
 		ProcessSpec wanted = (queue != null) ? queue.creation() : null;
-		boolean demanded = queue != null && queue.hasDemand();
-		ProcessSpec onDemand = (wanted == null && demanded) ? onDemandSpec(id) : null;
+		RoutedMessage demand = (queue != null && wanted == null) ? queue.firstDemand() : null;
+		ProcessSpec defaultSpec = onDemandSpec(id);
+		ProcessSpec onDemand = (demand != null && defaultSpec != null) ? demand.onDemandSpec(defaultSpec) : null;
 		ProcessSpec spec = (wanted != null) ? wanted : onDemand;
 		if (queue == null || spec == null) {
 			return false;
@@ -474,8 +475,8 @@ final class MessageBuffer {
 				.orElse(null);
 		}
 
-		synchronized boolean hasDemand() {
-			return this.messages.stream().anyMatch(RoutedMessage::startsOnDemand);
+		synchronized @Nullable RoutedMessage firstDemand() {
+			return this.messages.stream().filter(RoutedMessage::startsOnDemand).findFirst().orElse(null);
 		}
 
 		/**

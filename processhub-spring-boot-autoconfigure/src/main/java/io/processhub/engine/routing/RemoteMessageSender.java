@@ -15,7 +15,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.MessageSerializationException;
 import io.processhub.ProcessHubException;
+import io.processhub.ProcessSpec;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.Lane;
 import io.processhub.cluster.Membership;
@@ -101,6 +103,34 @@ public final class RemoteMessageSender {
 	@Nullable SentException toSentException(Throwable thrown) {
 		logger.debug("A caller on another node gets this exception without its stack", thrown);
 		return SentException.of(thrown, this.payloads.codec(), this.context.node().name());
+	}
+
+	/**
+	 * Serialize the spec of a one-way message, or return {@code null} if the receiver
+	 * does not need it. A failure does not affect the message, because its process is
+	 * normally running.
+	 */
+	byte @Nullable [] encodeOnDemandSpec(ProcessSpec spec) {
+		ProcessSpec defaultSpec = this.context.onDemand(spec.id());
+		try {
+			return (defaultSpec != null && !defaultSpec.equals(spec)) ? this.payloads.encode(spec.id(), "spec", spec)
+					: null;
+		}
+		catch (MessageSerializationException ex) {
+			this.warnings.warn(() -> "A message is sent without its spec. " + ex.getMessage());
+			return null;
+		}
+	}
+
+	ProcessSpec decodeOnDemandSpec(byte[] bytes, ProcessSpec defaultSpec) {
+		try {
+			Object decoded = this.payloads.decode(defaultSpec.id(), "spec", bytes);
+			return (decoded instanceof ProcessSpec spec) ? spec.withId(defaultSpec.id()) : defaultSpec;
+		}
+		catch (MessageSerializationException ex) {
+			this.warnings.warn(() -> "A message starts its process with the default spec. " + ex.getMessage());
+			return defaultSpec;
+		}
 	}
 
 	PayloadSerializer payloads() {

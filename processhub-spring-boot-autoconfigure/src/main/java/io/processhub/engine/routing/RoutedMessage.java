@@ -74,11 +74,20 @@ public interface RoutedMessage extends Envelope {
 	}
 
 	/**
-	 * Return whether the message starts an on-demand process with the default spec of its
-	 * type. A message with {@linkplain #creation() a spec of its own} never does.
+	 * Return whether the message starts a missing process because its id matches an
+	 * on-demand pattern. A message with {@linkplain #creation() a spec from this node}
+	 * starts its process explicitly instead.
 	 */
 	default boolean startsOnDemand() {
 		return creation() == null && !isFlush();
+	}
+
+	/**
+	 * Return the spec with which this message starts its process
+	 * {@linkplain #startsOnDemand() on demand}.
+	 */
+	default ProcessSpec onDemandSpec(ProcessSpec defaultSpec) {
+		return defaultSpec;
 	}
 
 	/**

@@ -59,6 +59,12 @@ final class SerializedMessage extends ForwardableMessage {
 
 	private @Nullable ProcessSpec creation;
 
+	/**
+	 * The spec that a one-way message from another node carries, in case its process has
+	 * stopped and must be started on demand.
+	 */
+	private byte @Nullable [] senderSpec;
+
 	private SenderContext context = SenderContext.NONE;
 
 	/**
@@ -110,6 +116,7 @@ final class SerializedMessage extends ForwardableMessage {
 			message.callers = reader.readInt();
 		}
 		message.startLeftToCaller = reader.remaining() > 0 && reader.readBoolean();
+		message.senderSpec = (reader.remaining() > 0) ? reader.readOptionalBytes() : null;
 		return message;
 	}
 
@@ -125,7 +132,9 @@ final class SerializedMessage extends ForwardableMessage {
 		long unsettled = correlation - message.settledBelow();
 		boolean known = message.isCall() && unsettled >= 0 && unsettled < Integer.MAX_VALUE;
 		boolean startLeftToCaller = message.isCall() && !message.startsOnDemand();
-		boolean withContext = context.length > 0 || message.callers() != 0 || startLeftToCaller;
+		byte[] spec = (message instanceof SerializedMessage serialized) ? serialized.specToSend() : null;
+		boolean withStart = startLeftToCaller || spec != null;
+		boolean withContext = context.length > 0 || message.callers() != 0 || withStart;
 		if (known || withContext) {
 			writer.writeBoolean(message.isRetried()).writeInt(known ? (int) unsettled : Integer.MAX_VALUE);
 		}
@@ -135,10 +144,20 @@ final class SerializedMessage extends ForwardableMessage {
 		if (withContext) {
 			writer.writeBytes(context).writeInt(message.callers());
 		}
-		if (startLeftToCaller) {
-			writer.writeBoolean(true);
+		if (withStart) {
+			writer.writeBoolean(startLeftToCaller).writeOptionalBytes(spec);
 		}
 		return writer.toByteArray();
+	}
+
+	private byte @Nullable [] specToSend() {
+		return (this.creation != null) ? this.remoteSender.encodeOnDemandSpec(this.creation) : this.senderSpec;
+	}
+
+	@Override
+	public ProcessSpec onDemandSpec(ProcessSpec defaultSpec) {
+		return (this.senderSpec != null) ? this.remoteSender.decodeOnDemandSpec(this.senderSpec, defaultSpec)
+				: defaultSpec;
 	}
 
 	@Override
@@ -188,7 +207,8 @@ final class SerializedMessage extends ForwardableMessage {
 
 	@Override
 	public int size() {
-		return MemoryBudget.MESSAGE_OVERHEAD + (int) MemoryBudget.withCopies(this.payload.length);
+		return MemoryBudget.MESSAGE_OVERHEAD + (int) MemoryBudget.withCopies(this.payload.length)
+				+ ((this.senderSpec != null) ? this.senderSpec.length : 0);
 	}
 
 	@Override
