@@ -29,6 +29,7 @@ import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.Backoff;
 
 /**
  * Manages one run of a hub on this node: joining the cluster, handing processes over to
@@ -48,6 +49,10 @@ final class NodeSession {
 	private static final Duration SAFETY_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
+
+	private static final int STARTUP_RETRIES = 10;
+
+	private static final Backoff STARTUP_BACKOFF = Backoff.fixed(Duration.ofMillis(500));
 
 	private final HubParts hub;
 
@@ -137,10 +142,10 @@ final class NodeSession {
 		}
 		return this.hub.nodes.announce()
 			.thenCompose((announced) -> this.startup.require("the directory of its processes to load from the cluster",
-					retryAfterRecovery(() -> this.hub.synchronizer.load())))
+					withRetries(this.hub.synchronizer::load, STARTUP_RETRIES)))
 			.thenCompose((loaded) -> this.startup.require("its stored processes to be restored from the database",
-					retryAfterRecovery(
-							() -> this.hub.lost.restore(!this.hub.nodes.cluster().view().targets().isEmpty()))))
+					withRetries(() -> this.hub.lost.restore(!this.hub.nodes.cluster().view().targets().isEmpty()),
+							STARTUP_RETRIES)))
 			.thenCompose((loaded) -> awaitBackups(from + SAFETY_TIMEOUT.toNanos()))
 			.thenCompose((safe) -> this.hub.replicated.catchUp(from + SAFETY_TIMEOUT.toNanos()))
 			.thenCompose((caughtUp) -> {
@@ -209,15 +214,24 @@ final class NodeSession {
 	/**
 	 * Run a startup step that needs the directory. If the step fails while this node is
 	 * recovering, for example from a network partition, retry the step after the
-	 * recovery.
+	 * recovery. Other failures are retried a limited number of times, because a request
+	 * is lost when a connection closes, even if both members stay in the cluster.
 	 */
-	private CompletionStage<?> retryAfterRecovery(Supplier<CompletionStage<?>> step) {
+	private CompletionStage<?> withRetries(Supplier<CompletionStage<?>> step, int retries) {
 		return step.get().handle((done, failure) -> {
 			if (failure == null) {
 				return CompletableFuture.completedStage(done);
 			}
-			return this.hub.recovery.isInProgress() ? this.hub.recovery.whenViewCurrent(SAFETY_TIMEOUT)
-				.thenCompose((certain) -> retryAfterRecovery(step)) : CompletableFuture.failedStage(failure);
+			if (this.hub.recovery.isInProgress()) {
+				return this.hub.recovery.whenViewCurrent(SAFETY_TIMEOUT)
+					.thenCompose((certain) -> withRetries(step, retries));
+			}
+			if (retries == 0 || this.status != Status.JOINING) {
+				return CompletableFuture.failedStage(failure);
+			}
+			logger.debug("Hub '%s' retries a step of its startup".formatted(this.hub.context.hubId()), failure);
+			return this.hub.context.retry(STARTUP_BACKOFF,
+					() -> withRetries(step, retries - 1).thenApply((result) -> true));
 		}).thenCompose((stage) -> stage);
 	}
 
