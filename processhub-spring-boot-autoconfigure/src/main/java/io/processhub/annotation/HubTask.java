@@ -22,6 +22,7 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>
  * A task runs at least once. If the method is transactional, the same transaction marks
  * the task as completed, so that its changes to the database are committed exactly once.
+ * Any exception rolls that transaction back, unless {@code noRollbackFor} lists it.
  * <p>
  * All attributes except {@link #per()} may contain property placeholders.
  *

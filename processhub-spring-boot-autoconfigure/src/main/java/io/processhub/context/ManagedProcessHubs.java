@@ -186,6 +186,13 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 	}
 
 	/**
+	 * Return whether any hub is running a method as a task on the calling thread.
+	 */
+	public boolean isCurrentTask(String name) {
+		return this.hubs.values().stream().anyMatch((hub) -> hub.hub().transactions().isCurrentTask(name));
+	}
+
+	/**
 	 * Begin the application shutdown by moving the local processes to other nodes. The
 	 * hubs keep running until this bean is destroyed.
 	 */

@@ -63,6 +63,14 @@ public interface TransactionListener {
 	}
 
 	/**
+	 * Return whether a method is the task that the calling thread is running.
+	 * @param name the qualified name of the method
+	 */
+	default boolean isCurrentTask(String name) {
+		return false;
+	}
+
+	/**
 	 * A transaction is about to commit. An exception rolls it back.
 	 * @param name the name of the transaction, which may be empty
 	 */

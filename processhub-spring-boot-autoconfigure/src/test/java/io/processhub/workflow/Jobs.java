@@ -37,9 +37,20 @@ class Jobs {
 	}
 
 	@HubTask
-	@Transactional
+	@Transactional(noRollbackFor = Audited.class)
 	Receipt book(Booking booking, TaskContext task) throws Exception {
 		return run(new Job(booking.name()), task);
+	}
+
+	@HubTask
+	@Transactional
+	CompletableFuture<Receipt> bookAsFuture(FutureBooking booking, TaskContext task) {
+		try {
+			return CompletableFuture.completedFuture(run(new Job(booking.name()), task));
+		}
+		catch (Exception ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
 	}
 
 	@HubTask(rate = "2/s")
@@ -77,6 +88,13 @@ class Jobs {
 	}
 
 	record Booking(String name) implements Request {
+	}
+
+	record FutureBooking(String name) {
+	}
+
+	static class Audited extends Exception {
+
 	}
 
 	record Paced(String name) implements Request {

@@ -36,6 +36,7 @@ import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 
 import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
@@ -50,6 +51,7 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.process.StateProjection;
+import io.processhub.process.TaskContext;
 import io.processhub.testing.transaction.DatabaseCluster;
 import io.processhub.testing.transaction.DatabaseRelay;
 import io.processhub.testing.transaction.EmbeddedSetups;
@@ -69,8 +71,11 @@ import io.processhub.workflow.Steps.Run;
 import static io.processhub.workflow.Steps.throwing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests requests, tasks and projections on two nodes, with real databases and transaction
@@ -177,6 +182,51 @@ class WorkflowDatabaseTests {
 			this.steps.on(this.name, throwing(new IOException()));
 			request("handler");
 			assertOutcome("failed 1 times");
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void checkedExceptionOfATaskRollsBack(boolean asFuture) {
+			failFirstAttempt(new IOException());
+			submitOnFirstNode(asFuture ? new Jobs.FutureBooking(this.name) : new Booking(this.name));
+			assertThat(ledger(this.name)).containsExactly("attempt 2");
+		}
+
+		@Test
+		void taskCommitsAfterAnExceptionThatItsRulesExempt() {
+			failFirstAttempt(new Jobs.Audited());
+			submitOnFirstNode(new Booking(this.name));
+			assertThat(ledger(this.name)).containsExactly("attempt 1", "attempt 2");
+		}
+
+		@Test
+		void directCallOfATaskMethodKeepsTheRollbackRulesOfSpring() {
+			failFirstAttempt(new IOException());
+			TaskContext task = mock(TaskContext.class);
+			given(task.attempt()).willReturn(1);
+			assertThatIOException().isThrownBy(() -> this.cluster.bean(Jobs.class).book(new Booking(this.name), task));
+			assertThat(ledger(this.name)).containsExactly("attempt 1");
+		}
+
+		private void failFirstAttempt(Exception exception) {
+			this.steps.on(this.name, (run) -> {
+				write("attempt " + run.attempt());
+				if (run.attempt() == 1) {
+					throw exception;
+				}
+			});
+		}
+
+		private void submitOnFirstNode(Object task) {
+			String type = "processhub.task:" + ClassUtils.getShortName(task.getClass());
+			startOnFirstNode(ProcessSpec.of(type + ":", type));
+			this.hub.submit(task).join();
+			awaitMessages();
+		}
+
+		private void startOnFirstNode(ProcessSpec spec) {
+			this.hub.start(List.of(spec), StartOptions.defaults().withCheckExisting(false)).join();
+			this.cluster.move(spec.id(), 0);
 		}
 
 		@Test
@@ -363,11 +413,7 @@ class WorkflowDatabaseTests {
 		 */
 		private void request(String recipient) {
 			String id = recipient.equals("task") ? "processhub.task:Jobs.Booking:" : "atomic-to-" + this.name;
-			this.hub.start(
-					List.of(ProcessSpec.of(id, recipient.equals("task") ? "processhub.task:Jobs.Booking" : "atomic")),
-					StartOptions.defaults().withCheckExisting(false))
-				.join();
-			this.cluster.move(id, 0);
+			startOnFirstNode(ProcessSpec.of(id, recipient.equals("task") ? "processhub.task:Jobs.Booking" : "atomic"));
 			log("atomic-" + this.name);
 			this.cluster.move("atomic-" + this.name, 1);
 			this.steps

@@ -7,6 +7,7 @@ package io.processhub.autoconfigure.store;
 
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 import org.aopalliance.intercept.MethodInterceptor;
@@ -85,8 +86,9 @@ final class TransactionalMethodInterceptor implements BeanPostProcessor, SmartIn
 			value = invocation.proceed();
 		}
 		catch (Throwable ex) {
-			// The transaction may commit despite the exception, by default if it is a
-			// checked one
+			rollBackFailedTask(current, name, invocation, ex);
+			// The transaction of a handler may commit despite the exception, by default
+			// if it is a checked one
 			publish(current, name, null, ex);
 			throw ex;
 		}
@@ -100,11 +102,23 @@ final class TransactionalMethodInterceptor implements BeanPostProcessor, SmartIn
 		}
 		else if (stage instanceof CompletableFuture<?>) {
 			CompletableFuture<?> future = stage.toCompletableFuture();
-			if (future.isDone() && !future.isCompletedExceptionally()) {
+			if (future.isCompletedExceptionally()) {
+				Throwable error = future.handle((result, failure) -> failure).join();
+				rollBackFailedTask(current, name, invocation,
+						(error instanceof CompletionException && error.getCause() != null) ? error.getCause() : error);
+			}
+			else if (future.isDone()) {
 				publish(current, name, future.join(), null);
 			}
 		}
 		return value;
+	}
+
+	private static void rollBackFailedTask(ManagedProcessHubs hubs, String name, MethodInvocation invocation,
+			Throwable error) {
+		if (hubs.isCurrentTask(name) && TaskRollbackRules.requiresRollback(invocation, error)) {
+			setRollbackOnly();
+		}
 	}
 
 	private static @Nullable String nameOfOwnTransaction(MethodInvocation invocation) {

@@ -182,12 +182,17 @@ final class TaskExecution implements TransactionListener {
 
 	@Override
 	public boolean isWorkOfHandler(String name, Object value) {
+		return isCurrentTask(name);
+	}
+
+	@Override
+	public boolean isCurrentTask(String name) {
 		return this.type.method().hasName(name);
 	}
 
 	@Override
 	public void afterMethod(String name, @Nullable Object value, @Nullable Throwable error) {
-		if (error != null || !this.type.method().hasName(name)) {
+		if (error != null || !isCurrentTask(name)) {
 			return;
 		}
 		prepareReply(value);

@@ -23,7 +23,7 @@ class ExportTasks {
 
 	@HubTask(name = "export", hub = "default", concurrency = "${export.concurrency:2}", rate = "6/m",
 			per = "#export.tenant", shutdownTimeout = "20s")
-	@Transactional(rollbackFor = Exception.class)
+	@Transactional
 	void export(Export export, TaskContext task) {
 		this.jdbc.update("INSERT INTO EXPORTS (TENANT, ATTEMPT) VALUES (?, ?)", export.tenant(), task.attempt());
 	}
