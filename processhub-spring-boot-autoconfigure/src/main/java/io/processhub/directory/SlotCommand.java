@@ -102,10 +102,9 @@ public sealed interface SlotCommand {
 			writer.writeString(this.memberId).writeAll(this.records, (to, record) -> record.writeTo(to));
 			writer.writeAll(this.removed.entrySet(),
 					(to, removal) -> to.writeString(removal.getKey()).writeLong(removal.getValue()));
-			// This flag is read only by nodes of the older release c2f0cb6 (see
-			// docs/operate/upgrading.md). Without it, they would handle the rejoin by
-			// issuing
-			// epochs that the other side of the network partition may issue as well
+			// This flag is read only by nodes of the older release c2f0cb6. Without it,
+			// they would handle the rejoin by issuing epochs that the other side of the
+			// network partition may issue as well
 			return writer.writeBoolean(true).toByteArray();
 		}
 
