@@ -12,6 +12,8 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 import io.processhub.RestartPolicy;
 import io.processhub.directory.StoredSpec;
 import io.processhub.state.JsonStateSerializer;
@@ -54,6 +56,11 @@ final class StoredSpecSerializer {
 
 	StoredSpec read(String id, byte[] json) {
 		Json spec = (Json) Objects.requireNonNull(codec().read(json, Json.class));
+		Assert
+			.state(spec.type() != null && spec.restart() != null,
+					() -> ("The stored spec of process '%s' has no type or no restart policy. "
+							+ "If the StoreCodec has been changed, use the codec that has written the row")
+						.formatted(id));
 		return new StoredSpec(id, spec.type(),
 				(spec.argument() != null) ? spec.argument().getBytes(StandardCharsets.UTF_8) : null, spec.restart(),
 				spec.shutdownTimeout(), spec.tag(), (spec.metadata() != null) ? spec.metadata() : Map.of(),

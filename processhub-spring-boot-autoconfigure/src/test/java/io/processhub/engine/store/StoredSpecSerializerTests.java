@@ -16,6 +16,7 @@ import io.processhub.directory.StoredSpec;
 import io.processhub.store.jackson.JacksonStoreCodec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for {@link StoredSpecSerializer}.
@@ -48,6 +49,13 @@ class StoredSpecSerializerTests {
 		assertThat(spec.nodes()).containsExactly("a");
 		assertThat(spec.labels()).containsExactly("gpu", "region=eu");
 		assertThat(new String(this.form.write(spec), StandardCharsets.UTF_8).strip()).isEqualTo(json);
+	}
+
+	@Test
+	void specOfACodecWithOtherPropertyNamesIsRefused() {
+		byte[] json = FIRST.replace("\"type\"", "\"Type\"").getBytes(StandardCharsets.UTF_8);
+		assertThatIllegalStateException().isThrownBy(() -> this.form.read("pump-1", json))
+			.withMessageContainingAll("'pump-1'", "StoreCodec");
 	}
 
 	@Test
