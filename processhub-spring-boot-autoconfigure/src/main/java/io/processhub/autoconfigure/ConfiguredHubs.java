@@ -6,10 +6,12 @@
 package io.processhub.autoconfigure;
 
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -47,11 +49,21 @@ record ConfiguredHubs(Map<String, HubProperties> hubs, String primary) {
 	 * configuration properties are bound.
 	 */
 	static Set<String> ids(Environment environment) {
-		Set<String> ids = Binder.get(environment)
-			.bind("processhub.hubs", Bindable.mapOf(String.class, Object.class))
-			.orElseGet(Map::of)
-			.keySet();
-		return ids.isEmpty() ? Set.of(DEFAULT) : ids;
+		Binder binder = Binder.get(environment);
+		Map<String, Object> sections = new LinkedHashMap<>(bind(binder, Object.class));
+		try {
+			// A section that has only unknown properties does not declare a hub
+			Set<String> bound = sections.isEmpty() ? Set.of() : bind(binder, HubProperties.class).keySet();
+			sections.entrySet().removeIf((each) -> each.getValue() instanceof Map && !bound.contains(each.getKey()));
+		}
+		catch (BindException ex) {
+			// The binding of the configuration properties reports an invalid value
+		}
+		return sections.isEmpty() ? Set.of(DEFAULT) : sections.keySet();
+	}
+
+	private static <T> Map<String, T> bind(Binder binder, Class<T> section) {
+		return binder.bind("processhub.hubs", Bindable.mapOf(String.class, section)).orElseGet(Map::of);
 	}
 
 	static HubProperties defaults() {

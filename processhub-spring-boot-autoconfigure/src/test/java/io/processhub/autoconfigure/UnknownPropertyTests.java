@@ -26,6 +26,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
+import io.processhub.ProcessHubOperations;
 import io.processhub.annotation.HubProcess;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,6 +80,14 @@ class UnknownPropertyTests {
 		this.runner.withSystemProperties(written + "=x")
 			.run((context) -> assertThat(output).contains("The property '" + written + "' is ignored",
 					"Did you mean '" + meant + "'?"));
+	}
+
+	@Test
+	void misspeltVariableDoesNotDeclareAHub() {
+		this.variables.put("PROCESSHUB_HUBS_OTHER_CALTIMEOUT", "5s");
+		this.runner.run((context) -> assertThat(context.getBeansOfType(ProcessHubOperations.class).values())
+			.extracting(ProcessHubOperations::hubId)
+			.containsOnly("default"));
 	}
 
 	@Test
