@@ -20,6 +20,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.processhub.annotation.Durability;
@@ -107,12 +108,22 @@ final class ProjectionBeans {
 
 		@Override
 		public void update(String id, Object process) {
-			this.projections.obtain().forEach((projection) -> projection.update(id, process));
+			forEach((projection) -> projection.update(id, process));
 		}
 
 		@Override
 		public void remove(String id) {
-			this.projections.obtain().forEach((projection) -> projection.remove(id));
+			forEach((projection) -> projection.remove(id));
+		}
+
+		private void forEach(Consumer<StateProjection<Object>> action) {
+			try {
+				this.projections.obtain().forEach(action);
+			}
+			catch (Exception ex) {
+				// Kotlin and Lombok can throw checked exceptions without declaring them
+				ReflectionUtils.rethrowRuntimeException(ex);
+			}
 		}
 	}
 

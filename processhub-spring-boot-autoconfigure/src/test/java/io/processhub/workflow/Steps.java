@@ -13,8 +13,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.util.ReflectionUtils;
-
 import io.processhub.process.ProcessContext;
 import io.processhub.process.TaskContext;
 
@@ -58,8 +56,16 @@ class Steps {
 			run(new Run(name, "", 1, null));
 		}
 		catch (Exception ex) {
-			ReflectionUtils.rethrowRuntimeException(ex);
+			throwUndeclared(ex);
 		}
+	}
+
+	/**
+	 * Throw any exception as it is, as Kotlin code can.
+	 */
+	@SuppressWarnings("unchecked")
+	private static <E extends Exception> void throwUndeclared(Exception exception) throws E {
+		throw (E) exception;
 	}
 
 	private void run(Run run) throws Exception {

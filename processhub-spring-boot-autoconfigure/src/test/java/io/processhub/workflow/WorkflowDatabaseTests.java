@@ -369,8 +369,21 @@ class WorkflowDatabaseTests {
 			assertThat(ledger(id)).containsExactly("a", "b");
 		}
 
-		@Test
-		void failingRemovalKeepsTheStateAndTheProjection() {
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void checkedExceptionOfTheProjectionRollsTheStateBack(boolean transactional) {
+			String id = "listed-" + this.name;
+			Function<String, Object> message = transactional ? Reactive::new : Work::new;
+			this.steps.once("update " + id, throwing(new IOException()));
+			assertThatExceptionOfType(CompletionException.class)
+				.isThrownBy(() -> this.hub.call(id, message.apply("a")).join());
+			this.hub.call(id, message.apply("b")).join();
+			assertThat(ledger(id)).containsExactly("b").isEqualTo(log(id));
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void failingRemovalKeepsTheStateAndTheProjection(boolean checked) {
 			String id = "listed-" + this.name;
 			this.hub.call(id, "a").join();
 			await().atMost(DatabaseCluster.TIMEOUT)
@@ -379,7 +392,7 @@ class WorkflowDatabaseTests {
 							.join()
 							.items()
 							.isEmpty());
-			this.steps.once("remove " + id, throwing(new Declined()));
+			this.steps.once("remove " + id, throwing(checked ? new IOException() : new Declined()));
 			assertThat(this.hub.stop(id).join().errors()).singleElement().asString().contains("projection");
 			assertThat(ledger(id)).containsExactly("a").isEqualTo(log(id));
 		}
@@ -462,6 +475,7 @@ class WorkflowDatabaseTests {
 		public void update(String id, Clerk.Listed process) {
 			this.jdbc.update("DELETE FROM LEDGER WHERE ACCOUNT = ?", id);
 			process.log.forEach((entry) -> this.ledger.add(id, entry));
+			this.steps.run("update " + id);
 		}
 
 		@Override

@@ -22,6 +22,7 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.util.ReflectionUtils;
 
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
@@ -116,6 +117,11 @@ final class TransactionEventForwarder
 			// Wrap the exception, because the transaction manager would treat a
 			// TransactionException as a failed commit and would not roll back
 			throw new IllegalStateException("The state cannot be written in the transaction: " + ex.getMessage(), ex);
+		}
+		catch (Throwable ex) {
+			// The hubs run application code here. After an undeclared checked exception,
+			// the transaction manager would neither commit nor roll back
+			ReflectionUtils.rethrowRuntimeException(ex);
 		}
 	}
 
