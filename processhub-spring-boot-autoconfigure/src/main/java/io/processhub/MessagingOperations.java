@@ -304,7 +304,8 @@ public interface MessagingOperations {
 	 * Return a {@linkplain #client(Class, String) client} if the process exists, even if
 	 * it is passivated. Unlike a call, this method never starts a process. If the process
 	 * is not in the local registry, the method blocks while it queries the cluster and,
-	 * for a process that may be passivated, the database.
+	 * for a process that may be passivated, the database. A call through the client
+	 * starts an on-demand process again if it has been stopped since.
 	 * @param <T> the type of the interface
 	 * @param type the interface
 	 * @param id the process id
