@@ -17,6 +17,8 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.function.SingletonSupplier;
 
+import io.processhub.state.Projection;
+
 /**
  * Runs projections in new transactions of the application's primary transaction manager.
  * The test kit defines a bean of this type for applications that have no manager.
@@ -28,7 +30,7 @@ public final class ProjectionTransactions {
 
 	public ProjectionTransactions(PlatformTransactionManager manager) {
 		this.template = new TransactionTemplate(manager);
-		this.template.setName("processhub.projection");
+		this.template.setName(Projection.TRANSACTION_NAME);
 		this.template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 	}
 

@@ -18,6 +18,11 @@ import io.processhub.process.StateProjection;
  */
 public record Projection(StateProjection<Object> rows, Consumer<Runnable> transactions) {
 
+	/**
+	 * The name of the transactions that the hub begins for projections.
+	 */
+	public static final String TRANSACTION_NAME = "processhub.projection";
+
 	public static final String NO_TRANSACTION = "A StateProjection needs a primary transaction manager for the DataSource of the process store";
 
 	public void inTransaction(Runnable task) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -74,6 +75,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
@@ -379,6 +381,23 @@ class WorkflowDatabaseTests {
 				.isThrownBy(() -> this.hub.call(id, message.apply("a")).join());
 			this.hub.call(id, message.apply("b")).join();
 			assertThat(ledger(id)).containsExactly("b").isEqualTo(log(id));
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void postgresqlLimitsHowLongASilentNodeLocksAProcess(boolean transactional) {
+			assumeTrue(this.setup.isPostgresql(), "Only PostgreSQL has this setting");
+			String id = "listed-" + this.name;
+			log(id);
+			this.cluster.move(id, 0);
+			List<String> timeouts = new CopyOnWriteArrayList<>();
+			Steps.Step readTimeout = (run) -> timeouts.add(this.cluster.bean(JdbcTemplate.class)
+				.queryForObject("SHOW idle_in_transaction_session_timeout", String.class));
+			Stream.of(this.name, "update " + id).forEach((step) -> this.steps.on(step, readTimeout));
+			this.hub.call(id, transactional ? new Reactive(this.name) : new Work(this.name)).join();
+			this.steps.run(this.name);
+			assertThat(timeouts).as("in the handler, while the row is locked, and afterwards")
+				.containsExactly("0", "20s", "0");
 		}
 
 		@ParameterizedTest

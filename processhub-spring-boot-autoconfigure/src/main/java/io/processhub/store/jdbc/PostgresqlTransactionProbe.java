@@ -17,21 +17,40 @@ import org.jspecify.annotations.Nullable;
  * a failed statement, PostgreSQL rejects all others and answers {@code COMMIT} with a
  * rollback, which its driver does not report. The probe therefore runs a query before the
  * commit, which fails in such a transaction. That query reads the transaction id, so that
- * the outcome can be looked up if the commit fails.
+ * the outcome can be looked up if the commit fails. The query also
+ * {@linkplain #limitIdleTime() limits the idle time}, because the state of a process is
+ * written next.
  */
 final class PostgresqlTransactionProbe implements TransactionProbe {
+
+	/**
+	 * Sets the timeout until the end of the transaction, unless the application has one.
+	 */
+	private static final String LIMIT_IDLE_TIME = "CASE WHEN CURRENT_SETTING('idle_in_transaction_session_timeout') = '0' "
+			+ "THEN SET_CONFIG('idle_in_transaction_session_timeout', '" + ReadCommittedTransactions.MAX_IDLE_MILLIS
+			+ "', TRUE) END";
 
 	private final Connection connection;
 
 	private @Nullable String transactionId;
+
+	private boolean idleTimeLimited;
 
 	PostgresqlTransactionProbe(Connection connection) {
 		this.connection = connection;
 	}
 
 	@Override
+	public void limitIdleTime() throws SQLException {
+		if (!this.idleTimeLimited) {
+			query("SELECT " + LIMIT_IDLE_TIME);
+			this.idleTimeLimited = true;
+		}
+	}
+
+	@Override
 	public void verify() throws SQLException {
-		this.transactionId = query("SELECT txid_current()");
+		this.transactionId = query("SELECT txid_current(), " + LIMIT_IDLE_TIME);
 	}
 
 	@Override

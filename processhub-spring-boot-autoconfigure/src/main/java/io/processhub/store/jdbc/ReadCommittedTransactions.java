@@ -35,7 +35,7 @@ final class ReadCommittedTransactions extends TransactionTemplate {
 	 * The maximum time for which PostgreSQL keeps the locks of a transaction whose client
 	 * is unresponsive.
 	 */
-	private static final int MAX_IDLE_MILLIS = 20_000;
+	static final int MAX_IDLE_MILLIS = 20_000;
 
 	private static final String LOCAL_SETTINGS = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL idle_in_transaction_session_timeout = ";
 

@@ -30,6 +30,15 @@ interface TransactionProbe {
 	default void beforeWrite() throws SQLException {
 	}
 
+	/**
+	 * Have the database end the transaction if this node falls silent, where the database
+	 * can do so for a single transaction. The locked row of a process would otherwise
+	 * block its failover until the database notices that the connection is dead.
+	 * @throws SQLException if the database has rolled the transaction back
+	 */
+	default void limitIdleTime() throws SQLException {
+	}
+
 	default void savepoint(Object savepoint) {
 	}
 

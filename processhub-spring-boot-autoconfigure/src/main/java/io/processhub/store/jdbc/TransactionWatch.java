@@ -23,6 +23,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
 
+import io.processhub.state.Projection;
+
 /**
  * Determines the real outcome of an application's transaction in the database, which can
  * differ from the one that its transaction manager reports. The database may have
@@ -118,6 +120,10 @@ final class TransactionWatch implements TransactionSynchronization {
 			throw rolledBack(cause);
 		}
 		try {
+			// A transaction of the application may rightly be idle after a checkpoint
+			if (Projection.TRANSACTION_NAME.equals(TransactionSynchronizationManager.getCurrentTransactionName())) {
+				this.probe.limitIdleTime();
+			}
 			this.probe.beforeWrite();
 		}
 		catch (SQLException ex) {
