@@ -461,7 +461,8 @@ final class HubParts {
 		this.mover = new Mover(this.context, this.nodes, planner, batches, removal, observer, this.events,
 				strategies.migration(), settings.maxConcurrentMigrations());
 		Takeover takeover = new Takeover(this.context, this.registry, this.synchronizer, this.nodes, this.busy,
-				this.supervisor, this.replicas, ports.monitor(), observer, this.events, this.loads, activator);
+				this.supervisor, this.replicas, ports.monitor(), observer, this.events, this.loads, activator,
+				this.trigger);
 		this.checkpointRestarter = new CheckpointRestarter(this.context, this.registry, this.busy, readiness, takeover);
 		this.orphanAssigner = new OrphanAssigner(this.context, this.registry, this.nodes, this.replicas, this.requests,
 				readiness, takeover);

@@ -118,6 +118,16 @@ class QuorumSimulationTests {
 				}, seeds() / 2);
 	}
 
+	/**
+	 * In this course, two of three nodes crash, and a lost record is restored while
+	 * another node claims its process.
+	 */
+	@Test
+	void failoverIsRetriedIfTheRecordIsRestoredDuringTheClaim() {
+		SimulationPlan plan = QuorumPlan.staticQuorum(Durability.STORE, 3);
+		assertThat(SimulationRun.of(plan.course(1798499912), plan).failure()).isNull();
+	}
+
 	private static void assertStrictly(String name, SimulationPlan plan, int seeds) {
 		Coverage coverage = SimulationCheck.assertInvariants(name, plan, seeds);
 		assertThat(List.of(Check.DURABLE, Check.RESTORED, Check.APPLIED_ONCE, Check.FRESH))

@@ -24,6 +24,7 @@ import org.apache.commons.logging.LogFactory;
 import io.processhub.ProcessState;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
+import io.processhub.directory.Slots;
 import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.events.Observer;
 import io.processhub.engine.lifecycle.Activator;
@@ -34,6 +35,7 @@ import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.observation.HubActivity;
@@ -43,6 +45,7 @@ import io.processhub.registry.Registry;
 import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.persistence.Assignment;
+import io.processhub.time.Backoff;
 
 /**
  * Takes over the processes of departed nodes (failover). Each surviving node claims the
@@ -58,6 +61,8 @@ public final class Takeover {
 	 * take over.
 	 */
 	private static final Duration RECENT_DEPARTURE = Duration.ofSeconds(5);
+
+	private static final Backoff OUTDATED_CLAIM_BACKOFF = Backoff.fixed(Duration.ofMillis(100));
 
 	private final HubContext context;
 
@@ -83,9 +88,11 @@ public final class Takeover {
 
 	private final Activator activator;
 
+	private final ReconcileTrigger trigger;
+
 	public Takeover(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes, BusyIds busy,
 			ProcessSupervisor supervisor, Replicas replicas, HubMonitor monitor, Observer observer, HookEvents events,
-			Loads loads, Activator activator) {
+			Loads loads, Activator activator, ReconcileTrigger trigger) {
 		this.context = context;
 		this.registry = registry;
 
@@ -99,6 +106,7 @@ public final class Takeover {
 		this.events = events;
 		this.loads = loads;
 		this.activator = activator;
+		this.trigger = trigger;
 	}
 
 	/**
@@ -193,6 +201,7 @@ public final class Takeover {
 		return this.synchronizer.commitBySlot(assignments, (commit) -> {
 			List<ProcessRecord> accepted = accepted(commit, from);
 			taken.addAll(accepted);
+			retryOutdatedClaims(orphans, commit);
 			starts.add(this.activator.activate(accepted).thenAccept(failures::putAll).toCompletableFuture());
 		}, (answered) -> {
 			unanswered.removeAll(answered);
@@ -225,6 +234,27 @@ public final class Takeover {
 		long continued = (running != null && InstanceCheck.of(running, here, local) == InstanceCheck.CURRENT)
 				? running.token() : token;
 		return new SlotOperation.Assign(orphan.id(), orphan.epoch(), local, continued, null, here.id());
+	}
+
+	/**
+	 * Schedule a sweep for the processes whose claim had an outdated epoch, but that are
+	 * still assigned to a node that is gone. A lost record that is restored during the
+	 * claim has this effect, and no further event would trigger its failover.
+	 */
+	private void retryOutdatedClaims(Map<String, ProcessRecord> orphans, DirectoryCommit commit) {
+		Cluster cluster = this.nodes.cluster();
+		List<Integer> slots = new ArrayList<>();
+		commit.replies().forEach((id, reply) -> {
+			ProcessRecord claimed = orphans.get(id);
+			ProcessRecord current = reply.outcome().present();
+			if (!reply.done() && claimed != null && current != null && current.epoch() != claimed.epoch()
+					&& cluster.member(current.node()) == null) {
+				slots.add(Slots.of(current.process()));
+			}
+		});
+		if (!slots.isEmpty()) {
+			this.context.retryLater(OUTDATED_CLAIM_BACKOFF, () -> this.trigger.sweep(slots));
+		}
 	}
 
 	private List<ProcessRecord> accepted(DirectoryCommit commit, long from) {
