@@ -512,6 +512,12 @@ final class Workload {
 		if (failure instanceof MailboxFullException) {
 			return mayBeFull(id, since);
 		}
+		if (failure instanceof ProcessUnavailableException && mayBeFull(id, since)
+				&& String.valueOf(failure.getMessage()).startsWith("The mailbox of process")) {
+			// A full mailbox rejects a retried call with this type, because the first
+			// attempt may have been handled
+			return true;
+		}
 		if (failure instanceof CallTimeoutException
 				&& this.cluster.slowHandlers().wasSaturated(id, since, this.world.millis())) {
 			return true;
