@@ -128,6 +128,16 @@ class QuorumSimulationTests {
 		assertThat(SimulationRun.of(plan.course(1798499912), plan).failure()).isNull();
 	}
 
+	/**
+	 * In this course, two of three nodes crash, and only the refusal of a claim shows
+	 * that its record was lost.
+	 */
+	@Test
+	void failoverIsRetriedIfTheClaimFindsTheRecordLost() {
+		SimulationPlan plan = QuorumPlan.majority(Durability.AUTO, 3);
+		assertThat(SimulationRun.of(plan.course(1798505171), plan).failure()).isNull();
+	}
+
 	private static void assertStrictly(String name, SimulationPlan plan, int seeds) {
 		Coverage coverage = SimulationCheck.assertInvariants(name, plan, seeds);
 		assertThat(List.of(Check.DURABLE, Check.RESTORED, Check.APPLIED_ONCE, Check.FRESH))

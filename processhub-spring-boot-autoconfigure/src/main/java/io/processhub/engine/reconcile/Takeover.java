@@ -237,9 +237,9 @@ public final class Takeover {
 	}
 
 	/**
-	 * Schedule a sweep for the processes whose claim had an outdated epoch, but that are
-	 * still assigned to a node that is gone. A lost record that is restored during the
-	 * claim has this effect, and no further event would trigger its failover.
+	 * Schedule a sweep for the processes that are still assigned to a node that is gone,
+	 * because the directory did not have the claimed epoch. This happens while a lost
+	 * record is being restored, and no further event would trigger its failover.
 	 */
 	private void retryOutdatedClaims(Map<String, ProcessRecord> orphans, DirectoryCommit commit) {
 		Cluster cluster = this.nodes.cluster();
@@ -247,9 +247,11 @@ public final class Takeover {
 		commit.replies().forEach((id, reply) -> {
 			ProcessRecord claimed = orphans.get(id);
 			ProcessRecord current = reply.outcome().present();
-			if (!reply.done() && claimed != null && current != null && current.epoch() != claimed.epoch()
-					&& cluster.member(current.node()) == null) {
-				slots.add(Slots.of(current.process()));
+			ProcessRecord known = this.registry.get(id);
+			boolean outdated = !reply.done() && claimed != null
+					&& (current == null || current.epoch() != claimed.epoch());
+			if (outdated && known != null && cluster.member(known.node()) == null) {
+				slots.add(Slots.of(known.process()));
 			}
 		});
 		if (!slots.isEmpty()) {
