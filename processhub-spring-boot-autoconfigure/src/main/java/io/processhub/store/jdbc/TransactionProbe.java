@@ -31,9 +31,9 @@ interface TransactionProbe {
 	}
 
 	/**
-	 * Have the database end the transaction if this node falls silent, where the database
-	 * can do so for a single transaction. The locked row of a process would otherwise
-	 * block its failover until the database notices that the connection is dead.
+	 * Set an idle timeout for this transaction, if the database supports one. If this
+	 * node becomes unresponsive, the locked row of a process would otherwise block its
+	 * failover until the database notices that the connection is dead.
 	 * @throws SQLException if the database has rolled the transaction back
 	 */
 	default void limitIdleTime() throws SQLException {

@@ -120,7 +120,8 @@ final class TransactionWatch implements TransactionSynchronization {
 			throw rolledBack(cause);
 		}
 		try {
-			// A transaction of the application may rightly be idle after a checkpoint
+			// Set the timeout this early only in the hub's own transactions, because a
+			// handler may pause for a long time between a checkpoint and its commit
 			if (Projection.TRANSACTION_NAME.equals(TransactionSynchronizationManager.getCurrentTransactionName())) {
 				this.probe.limitIdleTime();
 			}
