@@ -687,6 +687,21 @@ public final class ProcessSupervisor {
 	}
 
 	/**
+	 * Return whether a process has a {@link ProcessHold}, as a queue with running tasks
+	 * does.
+	 */
+	public boolean isHeld(String id) {
+		Cell cell = this.context.cells.get(id);
+		if (cell == null) {
+			return false;
+		}
+		synchronized (cell) {
+			Turn turn = cell.turn();
+			return turn != null && turn.isHold();
+		}
+	}
+
+	/**
 	 * Return whether a process is currently handling a message on this node.
 	 */
 	public boolean isHandling(String id) {

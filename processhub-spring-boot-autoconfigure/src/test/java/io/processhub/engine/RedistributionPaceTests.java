@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
+import io.processhub.annotation.Durability;
 import io.processhub.directory.Slots;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,12 +28,13 @@ class RedistributionPaceTests {
 
 	private static final int INITIAL_WINDOW = 64;
 
-	private final TestCluster cluster = new TestCluster();
+	private TestCluster cluster = new TestCluster();
 
-	private final Member first = this.cluster.join("m1");
+	private Member first;
 
 	@BeforeEach
 	void startProcesses() {
+		this.first = this.cluster.join("m1");
 		this.cluster.await(this.first.hub.start(
 				IntStream.range(0, PROCESSES).mapToObj((i) -> ProcessSpec.of("p" + i, TestCluster.TYPE)).toList(),
 				StartOptions.defaults()))
@@ -67,6 +69,18 @@ class RedistributionPaceTests {
 		assertThat(assignedTo(second)).isEqualTo(INITIAL_WINDOW);
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(assignedTo(second)).isEqualTo(2 * INITIAL_WINDOW);
+	}
+
+	@Test
+	void remainingBatchesOfStoredProcessesStayDuringAStoreOutage() {
+		this.cluster = new TestCluster();
+		this.cluster.durability = Durability.STORE;
+		startProcesses();
+		Member second = addSlowNode();
+		this.cluster.storeAway = true;
+		this.first.hub.send(this.cluster.idOn(this.first), 1L);
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(assignedTo(second)).isBetween(1L, PROCESSES / 3L);
 	}
 
 	@Test

@@ -130,6 +130,8 @@ public final class MoveBatches {
 
 		private HubObservation observation = HubObservation.NONE;
 
+		private volatile boolean stopping;
+
 		private long deadline;
 
 		private CompletionStage<Void> resumed = CompletableFuture.completedStage(null);
@@ -168,6 +170,13 @@ public final class MoveBatches {
 
 		HubNode target() {
 			return this.target;
+		}
+
+		/**
+		 * Return whether this batch is waiting for its local instances to stop.
+		 */
+		boolean isStopping() {
+			return this.stopping;
 		}
 
 		Set<String> moved() {
@@ -209,9 +218,11 @@ public final class MoveBatches {
 		public CompletionStage<Void> stopHere() {
 			ProcessSupervisor supervisor = MoveBatches.this.supervisor;
 			Set<String> ids = this.records.keySet();
+			this.stopping = true;
 			return (this.canWait ? supervisor.suspendWithState(ids, this.blocked::put)
 					: supervisor.suspendWithOversized(ids))
 				.thenAccept((stopped) -> {
+					this.stopping = false;
 					this.suspended.putAll(stopped);
 					abortBlocked();
 				});

@@ -35,6 +35,7 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.persistence.Assignment;
 
 /**
@@ -173,7 +174,7 @@ public final class MovePlanner {
 		String local = this.context.node().id();
 		for (String id : ids) {
 			ProcessRecord here = this.registry.on(local, id);
-			if (here == null || hasToStay(id) || (plan.asksConsent() && !canBeTaken(here))) {
+			if (here == null || !mayLeave(id, here, plan)) {
 				continue;
 			}
 			Replicas.PlacementDecision fate = this.replicas.decide(cluster, here, plan.reason() == Reason.BALANCE);
@@ -208,6 +209,10 @@ public final class MovePlanner {
 				&& !this.blocked.isBackingOff(id) && this.replicas.mayMoveTo(cluster, here, node);
 	}
 
+	private boolean mayLeave(String id, ProcessRecord here, Plan plan) {
+		return !hasToStay(id) && (!plan.asksConsent() || canBeTaken(here));
+	}
+
 	private boolean hasToStay(String id) {
 		return this.busy.contains(id) || this.copies.isStoreBehind(id);
 	}
@@ -232,6 +237,7 @@ public final class MovePlanner {
 	 */
 	List<PlannedBatch> divide(Plan plan, int size) {
 		List<PlannedBatch> parts = new ArrayList<>();
+		List<PlannedBatch> queues = new ArrayList<>();
 		plan.moves().forEach((target, ids) -> {
 			// Sort by directory slot, so that a slot is updated by one batch instead of
 			// by every batch
@@ -243,49 +249,57 @@ public final class MovePlanner {
 				.collect(Collectors.groupingBy((id) -> group(id, plan.leaving()), LinkedHashMap::new,
 						Collectors.toList()))
 				.forEach((group, members) -> {
-					for (int from = 0; from < members.size(); from += size) {
-						parts.add(new PlannedBatch(target, members.subList(from, Math.min(from + size, members.size())),
-								group.cold()));
+					int limit = group.runsTasks() ? 1 : size;
+					for (int from = 0; from < members.size(); from += limit) {
+						(group.queue() ? queues : parts).add(new PlannedBatch(target,
+								members.subList(from, Math.min(from + limit, members.size())), group.cold()));
 					}
 				});
 		});
+		// Task queues come last, so that they cannot use up the limit of concurrent moves
+		// while other processes wait
+		parts.addAll(queues);
 		return parts;
 	}
 
 	/**
 	 * Return the key by which processes are batched. A process uses a cold swap, which
-	 * means that it moves without a prepared instance on the target, in three cases:
+	 * means that it moves without a prepared instance on the target, in four cases:
 	 * <ul>
 	 * <li>Its state is persisted write-through, so two instances must not coexist.</li>
 	 * <li>This node is leaving, and an earlier move of the process was aborted.</li>
+	 * <li>It is a task queue, whose tasks may outlast the pause of a hot swap.</li>
 	 * <li>It has replicas, one of which may continue on the target.</li>
 	 * </ul>
 	 */
 	private Group group(String id, boolean leaving) {
 		ProcessRecord here = this.registry.on(this.context.node().id(), id);
 		ProcessType type = (here != null) ? this.context.types().get(here.spec().type()) : null;
-		boolean cold = (type != null && type.states().isWriteThrough()) || (leaving && this.deferred.wasAborted(id))
-				|| !this.registry.replicas(id).isEmpty();
+		boolean queue = TaskType.nameOf(id) != null;
+		boolean cold = queue || (type != null && type.states().isWriteThrough())
+				|| (leaving && this.deferred.wasAborted(id)) || !this.registry.replicas(id).isEmpty();
 		return new Group(this.supervisor.isBackgroundProcess(id) || this.supervisor.isHandling(id),
 				type != null && this.stored.isStored(type.name()), cold,
-				this.supervisor.states().unserializable().containsKey(id));
+				this.supervisor.states().unserializable().containsKey(id), queue, queue && this.supervisor.isHeld(id));
 	}
 
 	/**
 	 * Mark the processes of a batch as busy, so that other operations leave them alone
-	 * during the move. A process is skipped if it is already busy, if the planned target
-	 * is no longer valid for it, or if its instance belongs to an outdated assignment.
+	 * during the move. A process is skipped if it is already busy, if it has to wait for
+	 * the store, if the planned target is no longer valid for it, or if its instance
+	 * belongs to an outdated assignment.
 	 * @param records receives the records of the processes that are to move
 	 */
-	void begin(PlannedBatch part, Reason reason, Map<String, ProcessRecord> records) {
+	void begin(PlannedBatch part, Plan plan, Map<String, ProcessRecord> records) {
+		Reason reason = plan.reason();
 		Cluster cluster = this.nodes.cluster();
 		if (cluster.member(part.target().id()) == null) {
 			return;
 		}
 		for (String id : part.ids()) {
 			ProcessRecord here = this.registry.on(this.context.node().id(), id);
-			boolean right = here != null && (reason == Reason.USER
-					|| this.loads.isStillValidTarget(cluster, here, part.target(), reason == Reason.BALANCE));
+			boolean right = here != null && (reason == Reason.USER || (mayLeave(id, here, plan)
+					&& this.loads.isStillValidTarget(cluster, here, part.target(), reason == Reason.BALANCE)));
 			if (here != null && right && isReplaced(id, here)) {
 				// The directory would reject the move. Let the sweep replace the instance
 				// first, which also offers its state for merging
@@ -373,8 +387,13 @@ public final class MovePlanner {
 	 * @param stateProblem whether the state was found to be unserializable or too large
 	 * for the directory. The transfer of a large state takes long and must not delay
 	 * other processes
+	 * @param queue whether the processes are task queues, which may start a long task at
+	 * any time
+	 * @param runsTasks whether the queues have running tasks, in which case each queue
+	 * moves alone
 	 */
-	private record Group(boolean slow, boolean stored, boolean cold, boolean stateProblem) {
+	private record Group(boolean slow, boolean stored, boolean cold, boolean stateProblem, boolean queue,
+			boolean runsTasks) {
 
 	}
 

@@ -47,6 +47,8 @@ public final class Mover {
 
 	private static final Log logger = LogFactory.getLog(Mover.class);
 
+	private static final Duration DETACH_INTERVAL = Duration.ofSeconds(1);
+
 	private final HubContext context;
 
 	private final Nodes nodes;
@@ -67,6 +69,8 @@ public final class Mover {
 
 	private final AtomicInteger moving = new AtomicInteger();
 
+	private final AtomicInteger detachedRounds = new AtomicInteger();
+
 	private final LongAdder movedTotal = new LongAdder();
 
 	private final LongAdder abortedTotal = new LongAdder();
@@ -86,6 +90,14 @@ public final class Mover {
 
 	public boolean isMoving() {
 		return this.moving.get() > 0;
+	}
+
+	/**
+	 * Return whether an earlier round continues in the background, because its processes
+	 * are slow to stop.
+	 */
+	public boolean hasDetachedRounds() {
+		return this.detachedRounds.get() > 0;
 	}
 
 	/**
@@ -146,7 +158,7 @@ public final class Mover {
 	 * @param rebalancing whether to also move processes that would be allowed to stay
 	 * @return a stage that completes when the round has ended, with {@code true} if every
 	 * planned process has moved, declined or had its move aborted, and {@code false} if
-	 * any was skipped
+	 * any was skipped or the round is {@linkplain #hasDetachedRounds() detached}
 	 */
 	public CompletionStage<Boolean> moveMisplaced(boolean rebalancing) {
 		Plan plan = this.planner.plan(rebalancing);
@@ -179,7 +191,7 @@ public final class Mover {
 		long from = this.context.now();
 		MoveRound run = new MoveRound(plan);
 		run.next();
-		return run.done.thenApply((done) -> {
+		return run.endedOrDetached().thenApply((done) -> {
 			if (logger.isDebugEnabled()) {
 				logger.debug("Hub '%s' moved %d of %d processes to %s in %d ms".formatted(this.context.hubId(),
 						run.moved.get(), plan.size(), plan.moves().keySet(), (this.context.now() - from) / 1_000_000));
@@ -212,6 +224,8 @@ public final class Mover {
 		 */
 		private final Map<String, String> reasons = new ConcurrentHashMap<>();
 
+		private final Set<MoveBatch> inFlight = ConcurrentHashMap.newKeySet();
+
 		private int active;
 
 		MoveRound(Plan plan) {
@@ -219,12 +233,47 @@ public final class Mover {
 			this.parts = new ArrayList<>(Mover.this.planner.divide(plan, Mover.this.migration.batchSize()));
 		}
 
+		/**
+		 * Return a stage that completes when the next round may begin. A task or a
+		 * handler can take minutes to stop, and must not delay the failover or the
+		 * shutdown of other processes. Later rounds skip the processes of a detached
+		 * round, because they are marked as busy.
+		 */
+		CompletionStage<Void> endedOrDetached() {
+			CompletableFuture<Void> result = this.done.copy();
+			pollDetach(result);
+			return result;
+		}
+
+		private void pollDetach(CompletableFuture<Void> result) {
+			if (result.isDone()) {
+				return;
+			}
+			Mover.this.context.later(DETACH_INTERVAL, () -> {
+				if ((this.plan.leaving() || isOutdated()) && waitsOnlyForStops()) {
+					Mover.this.detachedRounds.incrementAndGet();
+					this.done.thenRun(Mover.this.detachedRounds::decrementAndGet);
+					result.complete(null);
+				}
+				pollDetach(result);
+			});
+		}
+
+		private synchronized boolean waitsOnlyForStops() {
+			return this.active > 0 && this.inFlight.stream().filter(MoveBatch::isStopping).count() == this.active
+					&& (this.parts.isEmpty() || isOutdated());
+		}
+
+		private boolean isOutdated() {
+			HubView current = Mover.this.nodes.cluster().view();
+			return !this.view.targets().equals(current.targets()) || !current.nodes().containsAll(this.view.nodes());
+		}
+
 		void next() {
 			List<PlannedBatch> ready = new ArrayList<>();
 			boolean finished;
 			synchronized (this) {
-				HubView current = Mover.this.nodes.cluster().view();
-				if (!this.view.targets().equals(current.targets()) || !current.nodes().containsAll(this.view.nodes())) {
+				if (isOutdated()) {
 					// Plan again, so that a paced round delays neither a failover nor a
 					// shutdown
 					this.parts.removeIf(this::isPaced);
@@ -312,10 +361,11 @@ public final class Mover {
 			Map<String, ProcessRecord> records = new LinkedHashMap<>();
 			MoveBatch batch = Mover.this.batches.new MoveBatch(part.target(), records, part.urgent(),
 					this.plan.canWait());
+			this.inFlight.add(batch);
 			WatchedMove watched = new WatchedMove(Mover.this.context, Mover.this.migration, batch);
 			CompletionStage<Void> moved;
 			try {
-				Mover.this.planner.begin(part, this.plan.reason(), records);
+				Mover.this.planner.begin(part, this.plan, records);
 				moved = records.isEmpty() ? CompletableFuture.completedStage(null) : notifyAndMove(batch, watched);
 			}
 			catch (RuntimeException ex) {
@@ -324,6 +374,7 @@ public final class Mover {
 			return watched.watch(moved.handle((nothing, failure) -> batch.end(failure))
 				.thenCompose((settled) -> settled)
 				.whenComplete((nothing, failure) -> {
+					this.inFlight.remove(batch);
 					Mover.this.planner.blocked().block(batch.blocked());
 					Mover.this.planner.end(records.keySet());
 					count(batch, from);

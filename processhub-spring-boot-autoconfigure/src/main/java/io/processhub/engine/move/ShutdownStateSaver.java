@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -32,6 +33,7 @@ import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.CapturedState;
 import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.definition.TaskType;
 
 /**
  * Saves the state of processes in the directory when this node leaves and no other node
@@ -93,11 +95,20 @@ public final class ShutdownStateSaver {
 		StopReason reason = (unbound || cluster.others().isEmpty()) ? StopReason.SHUTDOWN : StopReason.MIGRATED;
 		List<String> ids = new ArrayList<>(this.supervisor.ids());
 		logUnreadable(ids);
-		CompletionStage<Void> saved = stopAndSave(ids, 0, reason).exceptionally((failure) -> {
-			logger.warn("Hub '%s' could not save the state of its processes on %s in the directory: %s"
-				.formatted(this.context.hubId(), this.context.node(), FailureCode.unwrap(failure)));
-			return null;
-		});
+		// A task queue stops only when its tasks have ended, which must not delay other
+		// processes
+		Map<Boolean, List<String>> byQueue = ids.stream()
+			.collect(Collectors.partitioningBy((id) -> TaskType.nameOf(id) != null));
+		CompletionStage<Void> saved = CompletableFuture
+			.allOf(byQueue.values()
+				.stream()
+				.map((some) -> stopAndSave(some, 0, reason).toCompletableFuture())
+				.toArray(CompletableFuture<?>[]::new))
+			.exceptionally((failure) -> {
+				logger.warn("Hub '%s' could not save the state of its processes on %s in the directory: %s"
+					.formatted(this.context.hubId(), this.context.node(), FailureCode.unwrap(failure)));
+				return null;
+			});
 		return TimeLimit.withTimeout(this.context, saved, timeout, () -> null);
 	}
 

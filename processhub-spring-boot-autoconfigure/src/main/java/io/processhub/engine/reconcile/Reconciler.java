@@ -195,11 +195,12 @@ public final class Reconciler {
 			.withDirectoryTimeout(this.context, "processes to be taken over", this.takeover.takeOverFromDeparted())
 			.thenCompose((taken) -> this.mover.moveMisplaced(all))
 			.thenCompose((moved) -> this.replicator.addAllMissing().thenApply((completed) -> {
-				this.rebalancing.compareAndSet(false, all && !moved);
+				boolean detached = this.mover.hasDetachedRounds();
+				this.rebalancing.compareAndSet(false, all && (!moved || detached));
 				if (all && this.mover.hasDeferredMoves()) {
 					this.context.later(POSTPONED_RETRY_DELAY, this::movePostponed);
 				}
-				return completed && (moved || !all);
+				return completed && !detached && (moved || !all);
 			}))
 			.handle((done, failure) -> {
 				if (failure != null) {
@@ -211,7 +212,7 @@ public final class Reconciler {
 				else {
 					this.events.redistributed(redistribution);
 				}
-				this.events.locked(false);
+				this.events.locked(this.mover.hasDetachedRounds());
 				return null;
 			});
 	}
