@@ -508,7 +508,8 @@ final class HubParts {
 						new MessageTable(this.context, requests, store.store().messages(), store.messages(), peers),
 						requests, readiness, specs, observer)
 				: null;
-		this.expiry = new ProcessExpiry(this.context, this.nodes, readiness, requests, this.durable != null);
+		this.expiry = new ProcessExpiry(this.context, this.nodes, readiness, requests,
+				(this.durable != null) ? this.durable.table()::mayHaveMessages : (id) -> false);
 	}
 
 	private static Map<String, ProcessType> typesForHub(Map<String, ProcessType> declared, PeerVersions peers) {

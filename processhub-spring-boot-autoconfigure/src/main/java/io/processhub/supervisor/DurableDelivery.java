@@ -219,6 +219,9 @@ public final class DurableDelivery implements Envelope {
 			this.recipient
 				.warn("the durable message '%s' counts as handled: the state was committed before the exception"
 					.formatted(key()), error);
+			if (this.outcome != null) {
+				this.outcome.onFailureAfterCommit();
+			}
 		}
 	}
 

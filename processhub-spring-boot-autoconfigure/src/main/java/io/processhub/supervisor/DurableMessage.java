@@ -51,13 +51,23 @@ public interface DurableMessage {
 	 */
 	NewMessage reply(@Nullable Object value);
 
-	NewMessage failure(Throwable error);
+	/**
+	 * Return the outcome for a handler whose transaction commits despite an exception.
+	 */
+	NewMessage committedFailure(Throwable error);
 
 	/**
 	 * Return a delayed message that notifies the requester that the outcome of this
 	 * request is unknown.
 	 */
 	NewMessage missingReply();
+
+	/**
+	 * Notify the requester that no late reply will follow the {@link #missingReply()}, so
+	 * that the requester closes the request. The notification has a separate commit,
+	 * which is not retried.
+	 */
+	void closeWithoutReply();
 
 	/**
 	 * Called when an outcome of this request has been committed.

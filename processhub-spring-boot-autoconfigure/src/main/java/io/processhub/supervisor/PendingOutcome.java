@@ -25,24 +25,24 @@ final class PendingOutcome {
 
 	private final StoreCommits commits;
 
-	private PendingMessage pending;
+	private final PendingMessage missingReply;
 
-	private boolean provisional = true;
+	private PendingMessage pending;
 
 	PendingOutcome(DurableMessage request, StoreCommits commits) {
 		this.request = request;
 		this.commits = commits;
-		this.pending = commits.include(new PendingMessage(request.missingReply(), false));
+		this.missingReply = commits.include(new PendingMessage(request.missingReply(), false));
+		this.pending = this.missingReply;
 	}
 
 	/**
 	 * Set the result of the handler, unless its transaction has already committed one.
 	 */
 	void set(@Nullable Object value, @Nullable Throwable error) {
-		if (this.provisional || !this.pending.committed().getNow(false)) {
-			NewMessage outcome = (error != null) ? this.request.failure(error) : this.request.reply(value);
+		if (this.pending == this.missingReply || !this.pending.committed().getNow(false)) {
+			NewMessage outcome = (error != null) ? this.request.committedFailure(error) : this.request.reply(value);
 			discard();
-			this.provisional = false;
 			this.pending = this.commits.include(outcome);
 			this.pending.committed().thenAccept((committed) -> {
 				if (committed) {
@@ -50,6 +50,18 @@ final class PendingOutcome {
 				}
 			});
 		}
+	}
+
+	/**
+	 * Called when the handler has failed although the removal of the request was
+	 * committed.
+	 */
+	void onFailureAfterCommit() {
+		this.missingReply.committed().thenAccept((committed) -> {
+			if (committed) {
+				this.request.closeWithoutReply();
+			}
+		});
 	}
 
 	void discard() {

@@ -289,7 +289,8 @@ final class TestCluster {
 	/**
 	 * Where processes are that are to survive the end of all nodes.
 	 */
-	final InMemoryProcessStore store = new InMemoryProcessStore() {
+	final InMemoryProcessStore store = new InMemoryProcessStore(
+			() -> Instant.ofEpochMilli(this.scheduler.currentTimeMillis())) {
 
 		private void connect() {
 			if (TestCluster.this.withoutStore.contains(TestCluster.this.storeClient)) {

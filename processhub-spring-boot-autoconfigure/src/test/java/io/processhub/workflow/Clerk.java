@@ -98,6 +98,10 @@ abstract class Clerk {
 	record Work(String name) implements Request {
 	}
 
+	record FutureWork(String name) implements Request {
+
+	}
+
 	record Reactive(String name) implements Request {
 	}
 
@@ -122,6 +126,16 @@ abstract class Clerk {
 	@Transactional
 	@HubProcess(value = "atomic", onDemand = "atomic-*", durable = Durability.STORE)
 	static class Atomic extends Clerk {
+
+		@OnMessage
+		CompletableFuture<Receipt> workAsFuture(FutureWork work, ProcessContext context) {
+			try {
+				return CompletableFuture.completedFuture(work(new Work(work.name()), context));
+			}
+			catch (Exception ex) {
+				return CompletableFuture.failedFuture(ex);
+			}
+		}
 
 		@Override
 		Receipt work(Work work, ProcessContext context) throws Exception {

@@ -9,7 +9,9 @@ import java.util.concurrent.CompletableFuture;
 
 import reactor.core.publisher.Mono;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 import io.processhub.annotation.HubTask;
@@ -27,6 +29,9 @@ class Jobs {
 
 	@Autowired
 	private Steps steps;
+
+	@Autowired
+	private ObjectProvider<Jobs> self;
 
 	private volatile CompletableFuture<Receipt> pending = new CompletableFuture<>();
 
@@ -51,6 +56,44 @@ class Jobs {
 		catch (Exception ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
+	}
+
+	/**
+	 * Books two items, each in a transaction that has the name of this method.
+	 */
+	@HubTask
+	Receipt book(Batch batch, TaskContext task) throws Exception {
+		for (int i = 0; i < 2; i++) {
+			this.self.getObject().book(new Booking("item " + batch.name()), task);
+		}
+		return new Receipt(batch.name());
+	}
+
+	@HubTask
+	@Transactional(propagation = Propagation.REQUIRES_NEW)
+	Receipt descend(Tree tree, TaskContext task) throws Exception {
+		run(new Job("item " + tree.name()), task);
+		if (!tree.root()) {
+			return new Receipt("leaf");
+		}
+		this.self.getObject().descend(new Tree(tree.name(), false), task);
+		return new Receipt(tree.name());
+	}
+
+	/**
+	 * The proxy cannot intercept this method, because it is final.
+	 */
+	@HubTask
+	final Receipt post(FinalBatch batch, TaskContext task) throws Exception {
+		for (int i = 0; i < 2; i++) {
+			this.self.getObject().post("item " + batch.name(), task);
+		}
+		return new Receipt(batch.name());
+	}
+
+	@Transactional
+	Receipt post(String item, TaskContext task) throws Exception {
+		return run(new Job(item), task);
 	}
 
 	@HubTask(rate = "2/s")
@@ -88,6 +131,18 @@ class Jobs {
 	}
 
 	record Booking(String name) implements Request {
+	}
+
+	record Batch(String name) implements Request {
+
+	}
+
+	record FinalBatch(String name) implements Request {
+
+	}
+
+	record Tree(String name, boolean root) implements Request {
+
 	}
 
 	record FutureBooking(String name) {

@@ -112,6 +112,19 @@ class ProjectionTests extends AbstractWorkflowTests {
 	}
 
 	@Test
+	void requesterExpiresAfterItsRecipientHasFailedAfterACheckpoint() {
+		this.steps.on("a", (run) -> {
+			run.context().checkpoint().join();
+			throw new IOException();
+		});
+		ask(ID, (context) -> context.request("stored-1", new Work("a")));
+		advance(70);
+		assertThat(log(ID)).containsExactly("ask", "unknown a");
+		this.time.advance(Duration.ofDays(91));
+		assertThat(isStored(ID)).isFalse();
+	}
+
+	@Test
 	void onlyProcessesWithoutWorkExpire() {
 		Duration year = Duration.ofDays(365);
 		Stream.of(ID, "listed-called", "listed-message", "listed-refused", "stored-1")

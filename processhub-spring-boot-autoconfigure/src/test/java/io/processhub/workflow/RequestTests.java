@@ -286,6 +286,9 @@ class RequestTests extends AbstractWorkflowTests {
 		assertThat(this.steps.runs("a")).extracting(Run::attempt).containsExactly(1, 1);
 		assertThat(this.steps.runs("reply a")).hasSize(2);
 		assertThat(log(REQUESTER)).containsExactly("ask", "reply a");
+		if (isStored(recipient)) {
+			assertThat(log(recipient)).containsExactly("a");
+		}
 	}
 
 	@Test

@@ -39,6 +39,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
+import io.processhub.MessageInfo;
 import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
 import io.processhub.ProcessHubOperations;
@@ -179,11 +180,38 @@ class WorkflowDatabaseTests {
 			assertThat(ledger(this.name)).isEmpty();
 		}
 
-		@Test
-		void checkedExceptionThatCommitsIsReported() {
-			this.steps.on(this.name, throwing(new IOException()));
-			request("handler");
+		@ParameterizedTest
+		@ValueSource(strings = { "handler", "future" })
+		void checkedExceptionThatCommitsIsReported(String recipient) {
+			failFirstAttempt(new IOException());
+			request(recipient);
 			assertOutcome("failed 1 times");
+			assertThat(ledger(this.name)).containsExactly("attempt 1");
+			assertThat(log("atomic-to-" + this.name)).containsExactly(this.name);
+		}
+
+		@Test
+		void committedRequestOfAStoppedRequesterIsNotADeadLetter() {
+			CountDownLatch stopped = new CountDownLatch(1);
+			this.steps.on(this.name, (run) -> {
+				stopped.await();
+				throw new IOException();
+			});
+			request("handler");
+			this.hub.stop("atomic-" + this.name).join().orThrow();
+			stopped.countDown();
+			awaitMessages();
+			assertThat(log("atomic-to-" + this.name)).containsExactly(this.name);
+		}
+
+		@ParameterizedTest
+		@ValueSource(strings = { "overloaded task", "final task", "recursive task" })
+		void innerTransactionWithTheNameOfATaskDoesNotCompleteTheTask(String recipient) {
+			AtomicInteger items = new AtomicInteger();
+			this.steps.on("item " + this.name, (run) -> write("item " + items.incrementAndGet()));
+			request(recipient);
+			assertOutcome("reply");
+			assertThat(ledger(this.name)).containsExactly("item 1", "item 2");
 		}
 
 		@ParameterizedTest
@@ -219,9 +247,13 @@ class WorkflowDatabaseTests {
 			});
 		}
 
-		private void submitOnFirstNode(Object task) {
+		private static ProcessSpec queueOf(Object task) {
 			String type = "processhub.task:" + ClassUtils.getShortName(task.getClass());
-			startOnFirstNode(ProcessSpec.of(type + ":", type));
+			return ProcessSpec.of(type + ":", type);
+		}
+
+		private void submitOnFirstNode(Object task) {
+			startOnFirstNode(queueOf(task));
 			this.hub.submit(task).join();
 			awaitMessages();
 		}
@@ -261,7 +293,6 @@ class WorkflowDatabaseTests {
 
 		@Test
 		void refusedReplyIsAFailedAttemptAndDoesNotBlockOtherTasks() {
-			JdbcTemplate jdbc = this.cluster.database().jdbc();
 			String requester = "atomic-" + this.name;
 			CountDownLatch accepted = new CountDownLatch(1);
 			this.steps.on(this.name, (run) -> {
@@ -269,20 +300,47 @@ class WorkflowDatabaseTests {
 					accepted.await();
 				}
 			});
-			jdbc.execute("ALTER TABLE PROCESSHUB_MESSAGE ADD CONSTRAINT NO_REPLY CHECK (PROCESS_ID <> '%s')"
-				.formatted(requester));
 			try {
-				this.steps.once("ask", (run) -> run.context().request(new Job(this.name)));
-				this.hub.call(requester, new Work("ask")).join();
-				await().atMost(DatabaseCluster.TIMEOUT).until(() -> this.steps.runs(this.name).size() > 1);
-				IntStream.range(0, 10).forEach((i) -> this.hub.submit(new Job("other " + this.name)).join());
-				await().atMost(DatabaseCluster.TIMEOUT).untilAsserted(() -> assertThat(messageNames()).hasSize(1));
+				whileOutcomesAreRefused(() -> {
+					this.steps.once("ask", (run) -> run.context().request(new Job(this.name)));
+					this.hub.call(requester, new Work("ask")).join();
+					await().atMost(DatabaseCluster.TIMEOUT).until(() -> this.steps.runs(this.name).size() > 1);
+					IntStream.range(0, 10).forEach((i) -> this.hub.submit(new Job("other " + this.name)).join());
+					await().atMost(DatabaseCluster.TIMEOUT).untilAsserted(() -> assertThat(messageNames()).hasSize(1));
+				});
 			}
 			finally {
-				jdbc.execute("ALTER TABLE PROCESSHUB_MESSAGE DROP CONSTRAINT NO_REPLY");
 				accepted.countDown();
 			}
 			assertOutcome("reply");
+		}
+
+		@ParameterizedTest
+		@ValueSource(strings = { "task", "handler" })
+		void refusedFailureLeavesTheRequestAsADeadLetter(String recipient) {
+			this.steps.once(this.name, throwing(new Declined()));
+			MessageQuery failed = MessageQuery.of(MessageStatus.FAILED);
+			whileOutcomesAreRefused(() -> {
+				request(recipient);
+				await().atMost(DatabaseCluster.TIMEOUT)
+					.until(() -> !this.hub.messages(failed).join().items().isEmpty());
+			});
+			MessageInfo deadLetter = this.hub.messages(failed).join().items().get(0);
+			assertThat(deadLetter.error()).contains("Declined");
+			this.hub.repeatMessage(deadLetter.id()).join();
+			assertOutcome("reply");
+		}
+
+		private void whileOutcomesAreRefused(Runnable action) {
+			JdbcTemplate jdbc = this.cluster.database().jdbc();
+			jdbc.execute("ALTER TABLE PROCESSHUB_MESSAGE ADD CONSTRAINT NO_REPLY CHECK (PROCESS_ID <> 'atomic-%s')"
+				.formatted(this.name));
+			try {
+				action.run();
+			}
+			finally {
+				jdbc.execute("ALTER TABLE PROCESSHUB_MESSAGE DROP CONSTRAINT NO_REPLY");
+			}
 		}
 
 		@Test
@@ -444,15 +502,22 @@ class WorkflowDatabaseTests {
 		 * use.
 		 */
 		private void request(String recipient) {
-			String id = recipient.equals("task") ? "processhub.task:Jobs.Booking:" : "atomic-to-" + this.name;
-			startOnFirstNode(ProcessSpec.of(id, recipient.equals("task") ? "processhub.task:Jobs.Booking" : "atomic"));
+			Object request = switch (recipient) {
+				case "task" -> new Booking(this.name);
+				case "overloaded task" -> new Jobs.Batch(this.name);
+				case "final task" -> new Jobs.FinalBatch(this.name);
+				case "recursive task" -> new Jobs.Tree(this.name, true);
+				case "reactive" -> new Reactive(this.name);
+				case "future" -> new Clerk.FutureWork(this.name);
+				default -> new Work(this.name);
+			};
+			boolean task = recipient.endsWith("task");
+			ProcessSpec spec = task ? queueOf(request) : ProcessSpec.of("atomic-to-" + this.name, "atomic");
+			startOnFirstNode(spec);
 			log("atomic-" + this.name);
 			this.cluster.move("atomic-" + this.name, 1);
-			this.steps
-				.once("ask",
-						recipient.equals("task") ? (run) -> run.context().request(new Booking(this.name)) : (run) -> run
-							.context()
-							.request(id, recipient.equals("reactive") ? new Reactive(this.name) : new Work(this.name)));
+			this.steps.once("ask", task ? (run) -> run.context().request(request)
+					: (run) -> run.context().request(spec.id(), request));
 			this.hub.call("atomic-" + this.name, new Work("ask")).join();
 		}
 

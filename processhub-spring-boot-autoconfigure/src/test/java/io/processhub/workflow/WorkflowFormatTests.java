@@ -9,12 +9,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
+import javax.sql.DataSource;
+
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.DatabasePopulatorUtils;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
@@ -37,13 +41,41 @@ import static org.awaitility.Awaitility.await;
  */
 class WorkflowFormatTests {
 
+	private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+
+	private final DataSource dataSource = new DriverManagerDataSource(this.url, "sa", "");
+
+	@BeforeEach
+	void loadRows() {
+		execute("workflows.sql");
+	}
+
 	@Test
 	void storedWorkflowContinues() {
-		String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+		assertWorkflowContinues();
+	}
+
+	@Test
+	void committedExceptionReachesTheRequester() {
+		execute("workflows-exception.sql");
+		assertWorkflowContinues();
+	}
+
+	@Test
+	void outcomesOfATaskWhoseClassWasRenamedReachTheRequester() {
+		assertThat(new JdbcTemplate(this.dataSource).update("""
+				UPDATE PROCESSHUB_MESSAGE SET BODY = STRINGTOUTF8(REPLACE(UTF8TOSTRING(BODY), 'Jobs$Job', 'FormerJob'))
+				WHERE UTF8TOSTRING(BODY) LIKE '%Jobs$Job%'""")).isEqualTo(3);
+		assertWorkflowContinues();
+	}
+
+	private void execute(String script) {
 		DatabasePopulatorUtils.execute(
-				new ResourceDatabasePopulator(new ClassPathResource("io/processhub/store/workflows.sql")),
-				new DriverManagerDataSource(url, "sa", ""));
-		application(url).run((context) -> {
+				new ResourceDatabasePopulator(new ClassPathResource("io/processhub/store/" + script)), this.dataSource);
+	}
+
+	private void assertWorkflowContinues() {
+		application(this.url).run((context) -> {
 			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
 			for (MessageStatus status : List.of(MessageStatus.FAILED, MessageStatus.DELAYED)) {
 				hub.messages(MessageQuery.of(status))

@@ -5,7 +5,12 @@
 
 package io.processhub.autoconfigure.store;
 
+import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +50,12 @@ final class TransactionalMethodInterceptor implements BeanPostProcessor, SmartIn
 
 	private final Advisor advisor = new DefaultPointcutAdvisor(this);
 
+	/**
+	 * The beans that have an invocation in progress on the current thread.
+	 */
+	private final ThreadLocal<Set<@Nullable Object>> entered = ThreadLocal
+		.withInitial(() -> Collections.newSetFromMap(new IdentityHashMap<>(4)));
+
 	private final ObjectProvider<ManagedProcessHubs> hubs;
 
 	private volatile @Nullable ManagedProcessHubs resolvedHubs;
@@ -76,6 +87,21 @@ final class TransactionalMethodInterceptor implements BeanPostProcessor, SmartIn
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+		Set<@Nullable Object> targets = this.entered.get();
+		if (!targets.add(invocation.getThis())) {
+			// The bean calls itself. The transaction of an overloaded or recursive method
+			// has the same name as that of the handler or task, but not its result
+			return invocation.proceed();
+		}
+		try {
+			return invokeOutermost(invocation);
+		}
+		finally {
+			targets.remove(invocation.getThis());
+		}
+	}
+
+	private @Nullable Object invokeOutermost(MethodInvocation invocation) throws Throwable {
 		String name = nameOfOwnTransaction(invocation);
 		ManagedProcessHubs current = this.resolvedHubs;
 		if (name == null || current == null) {
@@ -86,10 +112,7 @@ final class TransactionalMethodInterceptor implements BeanPostProcessor, SmartIn
 			value = invocation.proceed();
 		}
 		catch (Throwable ex) {
-			rollBackFailedTask(current, name, invocation, ex);
-			// The transaction of a handler may commit despite the exception, by default
-			// if it is a checked one
-			publish(current, name, null, ex);
+			onFailure(current, name, invocation, ex);
 			throw ex;
 		}
 		if (value != null && ReactiveTypes.isReactive(value.getClass())) {
@@ -104,7 +127,7 @@ final class TransactionalMethodInterceptor implements BeanPostProcessor, SmartIn
 			CompletableFuture<?> future = stage.toCompletableFuture();
 			if (future.isCompletedExceptionally()) {
 				Throwable error = future.handle((result, failure) -> failure).join();
-				rollBackFailedTask(current, name, invocation,
+				onFailure(current, name, invocation,
 						(error instanceof CompletionException && error.getCause() != null) ? error.getCause() : error);
 			}
 			else if (future.isDone()) {
@@ -114,11 +137,13 @@ final class TransactionalMethodInterceptor implements BeanPostProcessor, SmartIn
 		return value;
 	}
 
-	private static void rollBackFailedTask(ManagedProcessHubs hubs, String name, MethodInvocation invocation,
-			Throwable error) {
+	private static void onFailure(ManagedProcessHubs hubs, String name, MethodInvocation invocation, Throwable error) {
 		if (hubs.isCurrentTask(name) && TaskRollbackRules.requiresRollback(invocation, error)) {
 			setRollbackOnly();
 		}
+		// The transaction of a handler may commit despite the exception, by default if it
+		// is a checked one
+		publish(hubs, name, null, error);
 	}
 
 	private static @Nullable String nameOfOwnTransaction(MethodInvocation invocation) {
@@ -126,8 +151,20 @@ final class TransactionalMethodInterceptor implements BeanPostProcessor, SmartIn
 		if (target == null || !TransactionSynchronizationManager.isActualTransactionActive()) {
 			return null;
 		}
-		String name = ClassUtils.getQualifiedMethodName(invocation.getMethod(), AopUtils.getTargetClass(target));
-		return name.equals(TransactionSynchronizationManager.getCurrentTransactionName()) ? name : null;
+		Class<?> type = AopUtils.getTargetClass(target);
+		String name = ClassUtils.getQualifiedMethodName(invocation.getMethod(), type);
+		return (name.equals(TransactionSynchronizationManager.getCurrentTransactionName())
+				&& !isOtherMethodOfTaskBean(invocation.getMethod(), type)) ? name : null;
+	}
+
+	/**
+	 * Return whether a method belongs to a bean with tasks, but is not a task. A final
+	 * task method bypasses the proxy, so an overload that it calls is the outermost
+	 * invocation.
+	 */
+	private static boolean isOtherMethodOfTaskBean(Method method, Class<?> type) {
+		List<Method> tasks = HubTaskScanner.taskMethods(type);
+		return !tasks.isEmpty() && !tasks.contains(AopUtils.getMostSpecificMethod(method, type));
 	}
 
 	private static void publish(ManagedProcessHubs hubs, String name, @Nullable Object value,

@@ -192,11 +192,29 @@ public final class MessageResults {
 						.formatted(message.processId(), this.context.hubId(), message.id(), attempts, next, text),
 					(attempts == 1 || delay == null) ? error : null);
 		}
-		if (reported != null) {
-			return this.table.changeWithRetries((store, hub) -> this.messages.replace(hub, List.of(reported)));
+		return this.table.changeWithRetries((store, hub) -> {
+			if (reported == null || !reportFailure(hub, reported)) {
+				MessageTable.writeError(text, error.getClass().getName(),
+						(stored) -> store.fail(hub, message.id(), attempts, stored, retryAt));
+			}
+		});
+	}
+
+	/**
+	 * Replace a request with its failure. Blocks.
+	 * @return {@code false} if the store refuses the failure
+	 */
+	private boolean reportFailure(String hub, CompletedMessage reported) {
+		try {
+			this.messages.replace(hub, List.of(reported));
+			return true;
 		}
-		return this.table.changeWithRetries((store, hub) -> MessageTable.writeError(text, error.getClass().getName(),
-				(stored) -> store.fail(hub, message.id(), attempts, stored, retryAt)));
+		catch (EntryRefusedException ex) {
+			this.warnings
+				.warn(() -> "Hub '%s' keeps the request %d as a dead letter, because the store refused its failure"
+					.formatted(hub, reported.message().id()), ex);
+			return false;
+		}
 	}
 
 	/**

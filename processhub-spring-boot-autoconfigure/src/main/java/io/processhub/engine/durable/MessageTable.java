@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.MessageStatus;
 import io.processhub.engine.store.RequestKind;
 import io.processhub.engine.store.StoreRequests;
 import io.processhub.engine.support.HubContext;
@@ -88,6 +89,20 @@ public final class MessageTable {
 
 	@Nullable MessageTransaction transaction() {
 		return this.store.transaction();
+	}
+
+	/**
+	 * Return whether a passivated process may have an unhandled message. A request that
+	 * is held back during an upgrade may be for any process. The queries follow the order
+	 * in which a message can change its place. Blocks.
+	 */
+	public boolean mayHaveMessages(String id) {
+		return hasMessages(WorkflowMessages.HELD, MessageStatus.WAITING) || hasMessages(id, MessageStatus.FAILED)
+				|| hasMessages(id, MessageStatus.DELAYED) || hasMessages(id, MessageStatus.WAITING);
+	}
+
+	private boolean hasMessages(String id, MessageStatus status) {
+		return !this.store.listOf(this.context.hubId(), status, id, 0, 1).isEmpty();
 	}
 
 	/**

@@ -6,6 +6,7 @@
 package io.processhub.engine.durable;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -116,6 +117,9 @@ final class ReceivedMessage implements DurableMessage {
 		boolean replied = header.kind() == WorkflowHeader.Kind.REPLY;
 		OutcomeHandlers methods = replied ? this.handlers.replies() : this.handlers.failures();
 		Class<?> type = methods.requestClass(header.type());
+		if (type == null) {
+			type = methods.requestClass(this.messages.currentClassName(header));
+		}
 		OutcomeHandlers.Entry entry = (type != null) ? methods.find(type) : null;
 		if (type == null || entry == null) {
 			// An outcome whose handler has been removed must fail visibly
@@ -177,16 +181,34 @@ final class ReceivedMessage implements DurableMessage {
 	}
 
 	@Override
-	public NewMessage failure(Throwable error) {
-		return this.messages.create(document().toOutcome(WorkflowHeader.Kind.FAILURE,
+	public NewMessage committedFailure(Throwable error) {
+		return failure(WorkflowHeader.Kind.EXCEPTION, error);
+	}
+
+	private NewMessage failure(WorkflowHeader.Kind kind, Throwable error) {
+		return this.messages.create(document().toOutcome(kind,
 				new WorkflowHeader.Result(RedeliveryPolicy.exceptionTypes(error).map(Class::getName).toList(),
 						ErrorText.message(error), attempt())));
 	}
 
 	@Override
 	public NewMessage missingReply() {
+		return missingReply(WorkflowHeader.Kind.MISSING);
+	}
+
+	@Override
+	public void closeWithoutReply() {
+		// A reply that has been serialized may be part of a commit whose outcome is
+		// unknown
+		if (this.reply == null && document().header().expected().failure()) {
+			this.messages.table()
+				.change((store, hub) -> store.add(hub, List.of(missingReply(WorkflowHeader.Kind.FAILURE))));
+		}
+	}
+
+	private NewMessage missingReply(WorkflowHeader.Kind kind) {
 		return this.messages.create(
-				document().toOutcome(WorkflowHeader.Kind.MISSING,
+				document().toOutcome(kind,
 						WorkflowHeader.Result.unknown("The recipient has committed its state, but has not replied")),
 				MISSING_REPLY);
 	}
@@ -233,7 +255,9 @@ final class ReceivedMessage implements DurableMessage {
 		MessageDocument parsed = this.document;
 		return (parsed != null && parsed.request() && parsed.header().expected().failure()
 				&& !(error instanceof UnrecordedResultException))
-						? new CompletedMessage(removal(), failure(error), this.processId, this.storeEpoch) : null;
+						? new CompletedMessage(removal(), failure(WorkflowHeader.Kind.FAILURE, error), this.processId,
+								this.storeEpoch)
+						: null;
 	}
 
 	/**

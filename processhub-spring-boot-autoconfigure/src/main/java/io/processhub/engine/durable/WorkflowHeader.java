@@ -84,8 +84,14 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 		/** The handler has returned. */
 		REPLY,
 
-		/** The last attempt has failed, or the request has been deleted. */
+		/** The last attempt has failed, or no reply can follow for another reason. */
 		FAILURE,
+
+		/**
+		 * The handler has thrown an exception, but its transaction has committed. The
+		 * request must not run again.
+		 */
+		EXCEPTION,
 
 		/** The timeout has elapsed. */
 		TIMEOUT,

@@ -7,12 +7,15 @@ package io.processhub.engine.durable;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
 
 import io.processhub.SendOptions;
 import io.processhub.engine.protocol.Protocol;
@@ -27,6 +30,7 @@ import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StoredMessage;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 
 /**
@@ -46,6 +50,8 @@ public final class WorkflowMessages {
 
 	private final CoalescingTask forwarding;
 
+	private final HubContext context;
+
 	private final MessageTable table;
 
 	private final Nodes nodes;
@@ -53,6 +59,7 @@ public final class WorkflowMessages {
 	private final Consumer<String> notifier;
 
 	public WorkflowMessages(HubContext context, MessageTable table, Nodes nodes, Consumer<String> notifier) {
+		this.context = context;
 		this.table = table;
 		this.nodes = nodes;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
@@ -80,6 +87,18 @@ public final class WorkflowMessages {
 		return this.nodes.cluster().protocol() >= Protocol.DURABLE_REQUESTS;
 	}
 
+	/**
+	 * Return the name that the class of a request has in this application. The class of a
+	 * task may have been renamed since the request was stored.
+	 */
+	String currentClassName(WorkflowHeader header) {
+		String name = TaskType.nameOf(header.recipient());
+		ProcessType queue = (name != null) ? this.context.types().get(TaskType.PREFIX + name) : null;
+		TaskType task = (queue != null) ? TaskType.of(queue) : null;
+		return (task != null && !ClassUtils.isPresent(header.type(), task.argumentType().getClassLoader()))
+				? task.argumentType().getName() : header.type();
+	}
+
 	void onCommitted(@Nullable NewMessage message) {
 		if (message != null && message.dueAt() == null) {
 			this.notifier.accept(message.processId());
@@ -94,13 +113,21 @@ public final class WorkflowMessages {
 	 * @return whether there was such a message
 	 */
 	boolean drop(MessageStore store, String hub, long id, boolean recipientStays) {
-		NewMessage outcome = this.table.supportsWorkflows() ? this.table.workflows()
-			.find(hub, id)
-			.flatMap((message) -> this.table.serializer().tryParse(message.body()))
-			.filter((document) -> recipientStays || document.request())
-			.map(this::outcomeOfDeletion)
-			.orElse(null) : null;
+		NewMessage outcome = this.table.supportsWorkflows()
+				? find(hub, id).filter((document) -> recipientStays || document.request())
+					.map(this::outcomeOfDeletion)
+					.orElse(null)
+				: null;
 		return (outcome != null) ? replace(hub, List.of(replacement(id, outcome))).get(0) : store.drop(hub, id);
+	}
+
+	/**
+	 * Read a message, unless it is damaged. Blocks.
+	 */
+	Optional<MessageDocument> find(String hub, long id) {
+		return this.table.workflows()
+			.find(hub, id)
+			.flatMap((message) -> this.table.serializer().tryParse(message.body()));
 	}
 
 	private @Nullable NewMessage outcomeOfDeletion(MessageDocument deleted) {
@@ -109,7 +136,8 @@ public final class WorkflowMessages {
 					WorkflowHeader.Result.unknown("The request was deleted")));
 		}
 		return (deleted.workflow() == null) ? null : switch (deleted.header().kind()) {
-			case REQUEST, REPLY, FAILURE, MISSING -> create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null));
+			case REQUEST, REPLY, FAILURE, EXCEPTION, MISSING ->
+				create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null));
 			case TASK, TIMEOUT, CLOSE -> null;
 		};
 	}

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
-import io.processhub.MessageStatus;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.view.Nodes;
@@ -38,9 +38,6 @@ public final class ProcessExpiry {
 
 	private static final Duration MAX_INTERVAL = Duration.ofHours(1);
 
-	private static final List<MessageStatus> UNHANDLED = List.of(MessageStatus.FAILED, MessageStatus.DELAYED,
-			MessageStatus.WAITING);
-
 	private final HubContext context;
 
 	private final Nodes nodes;
@@ -49,10 +46,10 @@ public final class ProcessExpiry {
 
 	private final StoreRequests store;
 
-	private final boolean hasMessages;
+	private final Predicate<String> hasMessages;
 
 	public ProcessExpiry(HubContext context, Nodes nodes, NodeReadiness readiness, StoreRequests store,
-			boolean hasMessages) {
+			Predicate<String> hasMessages) {
 		this.context = context;
 		this.nodes = nodes;
 		this.readiness = readiness;
@@ -111,14 +108,10 @@ public final class ProcessExpiry {
 	}
 
 	/**
-	 * Return whether a process has reminders, open requests or messages. The statuses are
-	 * queried in the order in which the message of a passivated process can pass through
-	 * them.
+	 * Return whether a process has reminders, open requests or messages.
 	 */
 	private boolean hasWork(ProcessStore store, String id) {
-		String hub = this.context.hubId();
-		return mayHaveReminders(id, store.state(hub, id)) || (this.hasMessages
-				&& UNHANDLED.stream().anyMatch((status) -> !store.messages().listOf(hub, status, id, 0, 1).isEmpty()));
+		return mayHaveReminders(id, store.state(this.context.hubId(), id)) || this.hasMessages.test(id);
 	}
 
 	private boolean mayHaveReminders(String id, StoredState state) {
