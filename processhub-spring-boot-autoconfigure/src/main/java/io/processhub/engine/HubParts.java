@@ -497,7 +497,7 @@ final class HubParts {
 		this.saver = new PeriodicCheckpointer(this.context, this.directory, this.nodes, this.supervisor, readiness,
 				ports.membership(), durability.checkpointInterval(), ports.memory());
 		this.stateSaver = new ShutdownStateSaver(this.context, this.registry, this.synchronizer, this.nodes,
-				this.supervisor, this.router, this.unreadable, this.replicas, this.sharedCopies);
+				this.supervisor, this.router, this.unreadable, this.replicas, this.sharedCopies, this.mover);
 		StoreFailover storeFailover = new StoreFailover(this.context, this.registry, this.supervisor, this.loads,
 				this.unreadable, redirector);
 		this.storeReachability = new StoreReachability(this.context, this.nodes, this.requests, readiness, this.store,

@@ -7,6 +7,7 @@ package io.processhub.engine;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -90,6 +91,24 @@ class RedistributionPaceTests {
 		this.first.engine.stop(Duration.ofSeconds(20));
 		this.cluster.advance(Duration.ofMillis(100));
 		assertThat(assignedTo(second)).isEqualTo(PROCESSES);
+	}
+
+	@Test
+	void shutdownSavesTheStateOfAMoveWhoseOnlyTargetIsLost() {
+		Member second = this.cluster.join("m2");
+		Member starting = this.cluster.begin("m3");
+		String id = this.cluster.idOn(this.first);
+		this.cluster.await(this.first.hub.call(id, 1L));
+		this.first.stuck = true;
+		CompletionStage<?> stopped = this.first.engine.stop(Duration.ofSeconds(20));
+		this.cluster.advance(Duration.ofSeconds(3));
+		this.cluster.kill(second);
+		this.cluster.advance(Duration.ofMillis(300));
+		this.first.unstick();
+		this.cluster.await(stopped);
+		this.cluster.kill(this.first);
+		this.cluster.await(starting.engine.start());
+		assertThat(this.cluster.await(starting.hub.call(id, 1L, Long.class))).isEqualTo(2);
 	}
 
 	/**

@@ -69,6 +69,8 @@ public final class Mover {
 
 	private final AtomicInteger moving = new AtomicInteger();
 
+	private final Set<String> movingIds = ConcurrentHashMap.newKeySet();
+
 	private final AtomicInteger detachedRounds = new AtomicInteger();
 
 	private final LongAdder movedTotal = new LongAdder();
@@ -90,6 +92,10 @@ public final class Mover {
 
 	public boolean isMoving() {
 		return this.moving.get() > 0;
+	}
+
+	boolean isMoving(String id) {
+		return this.movingIds.contains(id);
 	}
 
 	/**
@@ -366,6 +372,7 @@ public final class Mover {
 			CompletionStage<Void> moved;
 			try {
 				Mover.this.planner.begin(part, this.plan, records);
+				Mover.this.movingIds.addAll(records.keySet());
 				moved = records.isEmpty() ? CompletableFuture.completedStage(null) : notifyAndMove(batch, watched);
 			}
 			catch (RuntimeException ex) {
@@ -375,6 +382,7 @@ public final class Mover {
 				.thenCompose((settled) -> settled)
 				.whenComplete((nothing, failure) -> {
 					this.inFlight.remove(batch);
+					records.keySet().forEach(Mover.this.movingIds::remove);
 					Mover.this.planner.blocked().block(batch.blocked());
 					Mover.this.planner.end(records.keySet());
 					count(batch, from);

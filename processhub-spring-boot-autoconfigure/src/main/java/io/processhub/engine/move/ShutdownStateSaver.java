@@ -47,6 +47,8 @@ public final class ShutdownStateSaver {
 
 	private static final int BATCH = 512;
 
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
 	private final HubContext context;
 
 	private final Registry registry;
@@ -65,9 +67,11 @@ public final class ShutdownStateSaver {
 
 	private final MixedClusterCopies copies;
 
+	private final Mover mover;
+
 	public ShutdownStateSaver(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes,
 			ProcessSupervisor supervisor, Router router, UnreadableStates unreadable, Replicas replicas,
-			MixedClusterCopies copies) {
+			MixedClusterCopies copies, Mover mover) {
 		this.context = context;
 		this.registry = registry;
 		this.synchronizer = synchronizer;
@@ -77,6 +81,7 @@ public final class ShutdownStateSaver {
 		this.unreadable = unreadable;
 		this.replicas = replicas;
 		this.copies = copies;
+		this.mover = mover;
 	}
 
 	/**
@@ -95,20 +100,12 @@ public final class ShutdownStateSaver {
 		StopReason reason = (unbound || cluster.others().isEmpty()) ? StopReason.SHUTDOWN : StopReason.MIGRATED;
 		List<String> ids = new ArrayList<>(this.supervisor.ids());
 		logUnreadable(ids);
-		// A task queue stops only when its tasks have ended, which must not delay other
-		// processes
-		Map<Boolean, List<String>> byQueue = ids.stream()
-			.collect(Collectors.partitioningBy((id) -> TaskType.nameOf(id) != null));
-		CompletionStage<Void> saved = CompletableFuture
-			.allOf(byQueue.values()
-				.stream()
-				.map((some) -> stopAndSave(some, 0, reason).toCompletableFuture())
-				.toArray(CompletableFuture<?>[]::new))
-			.exceptionally((failure) -> {
-				logger.warn("Hub '%s' could not save the state of its processes on %s in the directory: %s"
-					.formatted(this.context.hubId(), this.context.node(), FailureCode.unwrap(failure)));
-				return null;
-			});
+		long deadline = this.context.now() + timeout.toNanos();
+		CompletionStage<Void> saved = stopAndSaveUntil(deadline, ids, reason).exceptionally((failure) -> {
+			logger.warn("Hub '%s' could not save the state of its processes on %s in the directory: %s"
+				.formatted(this.context.hubId(), this.context.node(), FailureCode.unwrap(failure)));
+			return null;
+		});
 		return TimeLimit.withTimeout(this.context, saved, timeout, () -> null);
 	}
 
@@ -135,6 +132,26 @@ public final class ShutdownStateSaver {
 				.formatted(this.context.hubId(), unreadable.size(), this.context.node(), first,
 						this.unreadable.reason(first)));
 		}
+	}
+
+	/**
+	 * Stop and save processes. A process that is being moved cannot be saved now, but
+	 * resumes here if its target has left. Such a process is therefore retried until the
+	 * moves have ended.
+	 */
+	private CompletionStage<Void> stopAndSaveUntil(long deadline, List<String> ids, StopReason reason) {
+		List<String> moving = ids.stream().filter(this.mover::isMoving).toList();
+		// A task queue stops only when its tasks have ended, which must not delay other
+		// processes
+		Map<Boolean, List<String>> byQueue = ids.stream()
+			.collect(Collectors.groupingBy((id) -> TaskType.nameOf(id) != null));
+		List<CompletionStage<Void>> saves = new ArrayList<>();
+		byQueue.values().forEach((some) -> saves.add(stopAndSave(some, 0, reason)));
+		if (!moving.isEmpty() && deadline - this.context.now() > 0) {
+			saves.add(this.context.after(POLL_INTERVAL, () -> stopAndSaveUntil(deadline, moving, reason)));
+		}
+		return CompletableFuture
+			.allOf(saves.stream().map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new));
 	}
 
 	private CompletionStage<Void> stopAndSave(List<String> ids, int from, StopReason reason) {
