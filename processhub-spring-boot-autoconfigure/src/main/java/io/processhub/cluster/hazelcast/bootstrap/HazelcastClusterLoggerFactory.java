@@ -82,6 +82,7 @@ public final class HazelcastClusterLoggerFactory extends LoggerFactorySupport {
 
 		@Override
 		@Deprecated
+		@SuppressWarnings("removal")
 		public void log(LogEvent event) {
 			log(event.getLogRecord().getLevel(), event.getLogRecord().getMessage(), event.getLogRecord().getThrown());
 		}

@@ -105,6 +105,7 @@ final class ShutdownLogFilter {
 
 		@Override
 		@Deprecated
+		@SuppressWarnings("removal")
 		public void log(LogEvent event) {
 			this.delegate.log(event);
 		}
