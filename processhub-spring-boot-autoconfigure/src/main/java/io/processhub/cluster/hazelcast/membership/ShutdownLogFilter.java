@@ -14,6 +14,7 @@ import java.util.logging.Level;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.instance.impl.Node;
+import com.hazelcast.instance.impl.NodeState;
 import com.hazelcast.logging.AbstractLogger;
 import com.hazelcast.logging.ILogger;
 import com.hazelcast.logging.LogEvent;
@@ -29,7 +30,9 @@ final class ShutdownLogFilter {
 
 	private static final List<String> LOGGERS = List.of("com.hazelcast.internal.server.tcp.TcpServerConnection",
 			"com.hazelcast.internal.server.tcp.TcpServerConnectionErrorHandler",
-			"com.hazelcast.internal.cluster.impl.MembershipManager", "com.hazelcast.internal.cluster.ClusterService");
+			"com.hazelcast.internal.cluster.impl.MembershipManager", "com.hazelcast.internal.cluster.ClusterService",
+			"com.hazelcast.internal.partition.InternalPartitionService",
+			"com.hazelcast.spi.impl.operationservice.impl.Invocation");
 
 	private static final int MAX_SHUTDOWNS = 256;
 
@@ -61,9 +64,20 @@ final class ShutdownLogFilter {
 		this.shutdowns.add(new Shutdown(uuid, address));
 	}
 
+	private boolean isExpected(String warning) {
+		if (warning.startsWith("Future.complete(Object) on completed future.")) {
+			// The shutdown of this member has failed an invocation that had just received
+			// its response
+			return this.node.getState() != NodeState.ACTIVE && warning.contains("HazelcastInstanceNotActiveException");
+		}
+		return this.shutdowns.stream().anyMatch((shutdown) -> isCausedBy(shutdown, warning));
+	}
+
 	private boolean isCausedBy(Shutdown shutdown, String warning) {
-		if (warning.startsWith("Removing connection to endpoint " + shutdown.address() + " ")) {
-			// This warning has only the address, which a restarted node may have reused
+		if (warning.startsWith("Removing connection to endpoint " + shutdown.address() + " ")
+				|| isLatePartitionUpdate(warning, shutdown.address())) {
+			// These warnings have only the address, which a restarted node may have
+			// reused
 			Member member = this.node.getClusterService().getMember(shutdown.address());
 			return member == null || shutdown.isOf(member);
 		}
@@ -73,6 +87,15 @@ final class ShutdownLogFilter {
 		}
 		return warning.endsWith(shutdown.uuid() + " is suspected to be dead for reason: No connection")
 				|| (warning.contains("remoteUuid=" + shutdown.uuid()) && warning.contains(" closed. Reason: "));
+	}
+
+	/**
+	 * Return whether a warning reports a partition update that a master has sent just
+	 * before it left. Hazelcast ignores such an update.
+	 */
+	private static boolean isLatePartitionUpdate(String warning, Address sender) {
+		return (warning.startsWith("Received ") && warning.contains(" => Sender: " + sender + "!"))
+				|| warning.contains(" from " + sender + ". Ignoring incoming state!");
 	}
 
 	private record Shutdown(String uuid, Address address) {
@@ -98,8 +121,7 @@ final class ShutdownLogFilter {
 
 		@Override
 		public void log(Level level, @Nullable String message, @Nullable Throwable thrown) {
-			boolean expected = Level.WARNING.equals(level) && message != null
-					&& ShutdownLogFilter.this.shutdowns.stream().anyMatch((shutdown) -> isCausedBy(shutdown, message));
+			boolean expected = level.intValue() >= Level.WARNING.intValue() && message != null && isExpected(message);
 			this.delegate.log(expected ? Level.FINE : level, message, thrown);
 		}
 

@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Level;
 
+import com.hazelcast.cluster.Address;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.logging.ILogger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,34 @@ class ShutdownLogFilterTests {
 		restarted.getLifecycleService().terminate();
 		awaitSize(2, second, third);
 		assertThat(this.warnings).anyMatch((warning) -> warning.contains("Removing connection to endpoint " + address));
+	}
+
+	@Test
+	void requestsThatAreInFlightDuringAGracefulShutdownAreNotWarnedOf() {
+		HazelcastInstance master = this.members.start();
+		HazelcastInstance second = this.members.start();
+		this.members.awaitBackups();
+		Address address = master.getCluster().getLocalMember().getAddress();
+		ILogger partitions = second.getLoggingService()
+			.getLogger("com.hazelcast.internal.partition.InternalPartitionService");
+		ILogger invocations = master.getLoggingService()
+			.getLogger("com.hazelcast.spi.impl.operationservice.impl.Invocation");
+		// Hazelcast logs these messages only in rare races, which a test cannot force
+		Runnable logRaces = () -> {
+			partitions.warning("Received completed migrations => Sender: " + address + "!");
+			partitions.severe("Received partition table update => Sender: " + address + "!");
+			partitions.warning("completed migrations from " + address + ". Ignoring incoming state! ");
+			invocations.warning("Future.complete(Object) on completed future. HazelcastInstanceNotActiveException");
+		};
+		List.of(master, second).forEach(this::collectWarnings);
+		logRaces.run();
+		assertThat(this.warnings).hasSize(4);
+
+		this.warnings.clear();
+		master.shutdown();
+		awaitSize(1, second);
+		logRaces.run();
+		assertThat(this.warnings).isEmpty();
 	}
 
 	private void collectWarnings(HazelcastInstance member) {
