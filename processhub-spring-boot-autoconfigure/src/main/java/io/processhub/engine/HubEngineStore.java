@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.cluster.MemberListStore;
 import io.processhub.logging.ErrorText;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
@@ -23,9 +24,18 @@ import io.processhub.supervisor.CommitFaults;
  * available
  * @param tasks provides a thread for each running task
  * @param faults the faults that a test has switched on
+ * @param memberLists the member lists, or {@code null} if no hub uses one
  */
 public record HubEngineStore(ProcessStore store, Executor executor, @Nullable MessagePolicy messages, Executor tasks,
-		CommitFaults faults) {
+		CommitFaults faults, @Nullable MemberListStore memberLists) {
+
+	/**
+	 * Create a store without member lists.
+	 */
+	public HubEngineStore(ProcessStore store, Executor executor, @Nullable MessagePolicy messages, Executor tasks,
+			CommitFaults faults) {
+		this(store, executor, messages, tasks, faults, null);
+	}
 
 	/**
 	 * Create a store whose executor also runs the tasks.

@@ -50,6 +50,16 @@ public interface PartitionToleranceStrategy {
 	}
 
 	/**
+	 * Return whether the member list in the database decides which side has the quorum.
+	 * If so, {@link #hasQuorum} applies only while the hub has nodes with another quorum
+	 * strategy.
+	 * @return {@code false} by default
+	 */
+	default boolean usesMemberList() {
+		return false;
+	}
+
+	/**
 	 * Return how long lost nodes are remembered. A node counts towards
 	 * {@link ClusterHistory#lost()} if it was lost at most this long before the most
 	 * recent loss. While there is no quorum, a lost node is forgotten only when it
