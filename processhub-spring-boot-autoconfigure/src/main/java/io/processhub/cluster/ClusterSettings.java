@@ -71,7 +71,12 @@ public record ClusterSettings(String name, int port, boolean portAutoIncrement, 
 		/**
 		 * Disable discovery, so that the node forms a cluster of its own.
 		 */
-		NONE
+		NONE,
+
+		/**
+		 * Register in a table of the database, and search the addresses in that table.
+		 */
+		JDBC
 
 	}
 
