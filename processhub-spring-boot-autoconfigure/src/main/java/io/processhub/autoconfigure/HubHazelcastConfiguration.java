@@ -40,6 +40,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
@@ -92,6 +93,7 @@ import io.processhub.time.HubScheduler;
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnMissingBean(HubEngineFactory.class)
+@Import(JdbcDiscoveryConfiguration.class)
 @ImportRuntimeHints(HazelcastClusterRuntimeHints.class)
 class HubHazelcastConfiguration {
 

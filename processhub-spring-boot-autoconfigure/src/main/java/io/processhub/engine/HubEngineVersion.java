@@ -1,0 +1,20 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine;
+
+import io.processhub.engine.protocol.Protocol;
+
+/**
+ * Exposes the version of the protocol between nodes to code outside the engine.
+ */
+public final class HubEngineVersion {
+
+	public static final int PROTOCOL = Protocol.NEWEST;
+
+	private HubEngineVersion() {
+	}
+
+}
