@@ -71,6 +71,7 @@ import io.processhub.cluster.hazelcast.tls.HazelcastClusterTlsException;
 import io.processhub.cluster.tls.NodeTls;
 import io.processhub.context.HubConfigurationException;
 import io.processhub.context.ManagedProcessHubs;
+import io.processhub.diagnostics.WarningSource;
 import io.processhub.engine.HubEngineFactory;
 import io.processhub.engine.HubEngineStore;
 import io.processhub.memory.MemoryBudget;
@@ -131,7 +132,7 @@ class HubHazelcastConfiguration {
 	/**
 	 * The property with the unique cluster name that a test context has generated.
 	 */
-	private static final String CLUSTER_NAME_FOR_TEST = "io.processhub.test.cluster-name";
+	static final String CLUSTER_NAME_FOR_TEST = "io.processhub.test.cluster-name";
 
 	private static final String ENGINES = "processHubEngineFactory";
 
@@ -179,8 +180,9 @@ class HubHazelcastConfiguration {
 					+ "' shuts down as soon as the JVM does, before processes have moved to other nodes: set "
 					+ SHUTDOWN_HOOK + " to false in its configuration");
 		}
-		if (!own && (!beanFactory.containsBean(MEMBER)
-				|| beanFactory.getBeanProvider(Config.class).getIfUnique() != null)) {
+		boolean configuredByApplication = !own && (!beanFactory.containsBean(MEMBER)
+				|| beanFactory.getBeanProvider(Config.class).getIfUnique() != null);
+		if (configuredByApplication) {
 			warnOfUnusedProperties(instance, beanFactory.getBean(Environment.class));
 		}
 		if (properties.cluster().zone() != null && !HazelcastClusterMember.hasGroups(instance)) {
@@ -191,13 +193,16 @@ class HubHazelcastConfiguration {
 		}
 		ProcessStore processes = store.getIfAvailable();
 		DirectSettings direct = DirectConnections.create(properties.cluster(), tls, executors, scheduler, memory);
+		WarningSource loopback = LoopbackWarning.check(instance.getCluster().getLocalMember().getSocketAddress(),
+				configuredByApplication ? null : properties.cluster(), beanFactory.getBean(Environment.class));
 		return new HazelcastEngineFactory(
 				new HazelcastCluster(instance, executors.background(), scheduler, direct, memory), memory, executors,
 				scheduler, monitors.getIfAvailable(() -> (hubId) -> HubMonitor.NONE),
 				observations.getIfAvailable(() -> HubObservations.NONE), propagation,
 				(processes != null) ? new HubEngineStore(processes, executors.store(),
 						beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable(), executors.tasks(),
-						CommitFaults.NONE) : null);
+						CommitFaults.NONE) : null,
+				loopback);
 	}
 
 	@Bean

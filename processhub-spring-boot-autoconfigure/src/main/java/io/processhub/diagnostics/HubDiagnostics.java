@@ -13,7 +13,7 @@ import io.processhub.ProcessHubException;
 /**
  * Diagnostics for one running hub. No method blocks.
  */
-public interface HubDiagnostics {
+public interface HubDiagnostics extends WarningSource {
 
 	/**
 	 * Collect the statistics of all nodes. Requests within one second share a result.

@@ -24,9 +24,18 @@ import io.processhub.wire.WireWriter;
  * @param processes the running handlers and the mailboxes
  * @param methods the histories of the methods that have received messages in the last
  * five minutes
+ * @param warnings the {@linkplain WarningSource cluster warnings} of the node
  */
 public record NodeReport(Duration window, int workerThreads, long memoryUsed, long memoryLimit, Duration storeLag,
-		int stateProblems, ProcessLoad processes, List<MethodHistory> methods) {
+		int stateProblems, ProcessLoad processes, List<MethodHistory> methods, List<String> warnings) {
+
+	/**
+	 * Create a report without warnings.
+	 */
+	public NodeReport(Duration window, int workerThreads, long memoryUsed, long memoryLimit, Duration storeLag,
+			int stateProblems, ProcessLoad processes, List<MethodHistory> methods) {
+		this(window, workerThreads, memoryUsed, memoryLimit, storeLag, stateProblems, processes, methods, List.of());
+	}
 
 	public void writeTo(WireWriter writer) {
 		writer.writeLong(this.window.toMillis())
@@ -37,12 +46,14 @@ public record NodeReport(Duration window, int workerThreads, long memoryUsed, lo
 			.writeInt(this.stateProblems);
 		this.processes.writeTo(writer);
 		writer.writeAll(this.methods, (out, method) -> method.writeTo(out));
+		writer.writeAll(this.warnings, WireWriter::writeString);
 	}
 
 	public static NodeReport readFrom(WireReader reader) {
 		return new NodeReport(Duration.ofMillis(reader.readLong()), reader.readInt(), reader.readLong(),
 				reader.readLong(), Duration.ofMillis(reader.readLong()), reader.readInt(), ProcessLoad.readFrom(reader),
-				reader.readAll(MethodHistory::readFrom));
+				reader.readAll(MethodHistory::readFrom),
+				(reader.remaining() > 0) ? reader.readAll(WireReader::readString) : List.of());
 	}
 
 }

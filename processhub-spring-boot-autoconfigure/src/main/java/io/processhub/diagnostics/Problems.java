@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ final class Problems {
 
 	/**
 	 * Return the problems, critical ones first. All findings about the same
-	 * {@link Subject} are combined into one problem.
+	 * {@link Subject} are combined into one problem, except for the cluster warnings.
 	 */
 	static List<Problem> of(HubReport report, List<HubReport.Method> methods, List<TaskReport> tasks) {
 		Problems problems = new Problems();
@@ -62,7 +63,21 @@ final class Problems {
 		if (report.backlog() != null) {
 			problems.checkBacklog(report.backlog());
 		}
-		return problems.found.values().stream().sorted(Comparator.comparing((each) -> !each.critical())).toList();
+		return Stream.concat(clusterWarnings(report), problems.found.values().stream())
+			.sorted(Comparator.comparing((each) -> !each.critical()))
+			.toList();
+	}
+
+	/**
+	 * Return one problem for each cluster warning. A warning that several nodes report
+	 * concerns the whole hub.
+	 */
+	private static Stream<Problem> clusterWarnings(HubReport report) {
+		Map<String, Subject> subjects = new LinkedHashMap<>();
+		report.forEachReport((node, each) -> each.warnings()
+			.forEach((text) -> subjects.merge(text.endsWith(".") ? text : text + ".", Subject.ofNode(node),
+					(one, other) -> Subject.HUB)));
+		return subjects.entrySet().stream().map((each) -> new Problem(each.getValue(), false, each.getKey()));
 	}
 
 	private void checkHub(HubReport report) {

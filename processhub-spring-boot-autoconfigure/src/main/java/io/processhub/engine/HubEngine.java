@@ -52,6 +52,7 @@ import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
 import io.processhub.diagnostics.HubDiagnostics;
+import io.processhub.diagnostics.WarningSource;
 import io.processhub.engine.routing.CallFuture;
 import io.processhub.engine.routing.RoutedMessage;
 import io.processhub.engine.routing.StreamRequest;
@@ -85,6 +86,8 @@ public final class HubEngine {
 	private volatile @Nullable NodeSession running;
 
 	private @Nullable NodeSession last;
+
+	private WarningSource memberWarnings = List::of;
 
 	/**
 	 * Create a hub, which does nothing until it is started.
@@ -140,6 +143,7 @@ public final class HubEngine {
 				this.last.stopReceiving();
 			}
 			hub = new NodeSession(this.settings, this.strategies, this.ports, this.types, this.hooks, this.verifier);
+			hub.parts().collector.setMemberWarnings(this.memberWarnings);
 			this.last = hub;
 			this.running = hub;
 		}
@@ -596,6 +600,14 @@ public final class HubEngine {
 
 	public StateProblems stateProblems() {
 		return read((hub) -> hub.diagnosis.problems(), StateProblems.NONE);
+	}
+
+	/**
+	 * Set the warnings about the cluster member, which the hub reports with its own. Must
+	 * be called before the hub starts.
+	 */
+	public synchronized void setMemberWarnings(WarningSource memberWarnings) {
+		this.memberWarnings = memberWarnings;
 	}
 
 	public HubDiagnostics diagnostics() {

@@ -73,6 +73,7 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		this.hub.loads.clusterChanged(before, after);
 		this.hub.sharedCopies.clusterChanged(before, after);
 		this.hub.orphanedRows.clusterChanged(before, after);
+		this.hub.separateClusters.clusterChanged(before, after);
 		Set<String> left = before.membersLeft(after);
 		if (!left.isEmpty()) {
 			this.hub.outlets.membersLeft(left);

@@ -117,6 +117,7 @@ import io.processhub.engine.rows.PassivatedProcesses;
 import io.processhub.engine.rows.ProcessExpiry;
 import io.processhub.engine.rows.ProjectedRows;
 import io.processhub.engine.rows.Reprojection;
+import io.processhub.engine.rows.SeparateClusterDetector;
 import io.processhub.engine.rows.StateTranscoder;
 import io.processhub.engine.rows.StoreCatalog;
 import io.processhub.engine.rows.StoreRequests;
@@ -272,6 +273,8 @@ final class HubParts {
 
 	final DirectoryRestorer lost;
 
+	final SeparateClusterDetector separateClusters;
+
 	final SupersededInstances superseded;
 
 	final OrphanedRowRecovery orphanedRows;
@@ -382,8 +385,11 @@ final class HubParts {
 		this.stored = new StoredProcesses(this.context, this.registry, this.directory, this.nodes, types, requests,
 				this.busy, this::stateLeft, this.sleeping, states);
 		this.lost = new DirectoryRestorer(this.context, this.registry, this.directory, types, requests);
+		this.separateClusters = new SeparateClusterDetector(this.context, this.registry, this.directory, readiness,
+				requests);
+		Fence rowFence = new Fence(this.supervisor, this.trigger, ports.monitor(), this.separateClusters::rowLost);
 		this.superseded = new SupersededInstances(this.context, this.registry, this.supervisor, this.busy, requests,
-				(id, epoch) -> fence.stop(id, epoch, StopReason.FENCED));
+				(id, epoch) -> rowFence.stop(id, epoch, StopReason.FENCED));
 		this.orphanedRows = new OrphanedRowRecovery(this.context, this.registry, this.synchronizer, this.nodes,
 				readiness, this.trigger, requests, this.lost, this.directory, this.superseded);
 		OrphanedRowLookup rowLookup = new OrphanedRowLookup(this.context, this.registry, this.directory, requests,
@@ -409,7 +415,7 @@ final class HubParts {
 		this.savedStates = new StateInfoLookup(this.context, this.registry, this.nodes, this.supervisor, this.requests);
 
 		HubEngineDurability durability = settings.durability();
-		StoreStateWriter storeWriter = new StoreStateWriter(this.context, this.supervisor, this.store, fence,
+		StoreStateWriter storeWriter = new StoreStateWriter(this.context, this.supervisor, this.store, rowFence,
 				ports.monitor(), durability.writers(), durability.batchSize());
 		DirectoryStateWriter directoryWriter = new DirectoryStateWriter(this.context, this.directory, this.synchronizer,
 				this.nodes, readiness, fence, ports.monitor());

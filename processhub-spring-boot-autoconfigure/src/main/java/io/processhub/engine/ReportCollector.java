@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import io.processhub.diagnostics.HubReport;
 import io.processhub.diagnostics.MessageStatistics;
 import io.processhub.diagnostics.NodeReport;
 import io.processhub.diagnostics.RequestSummary;
+import io.processhub.diagnostics.WarningSource;
 import io.processhub.engine.backlog.MessageGroups;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.support.TimeLimit;
@@ -44,8 +46,21 @@ final class ReportCollector implements HubDiagnostics {
 
 	private long askedAt;
 
+	private volatile WarningSource memberWarnings = List::of;
+
 	ReportCollector(HubParts hub) {
 		this.hub = hub;
+	}
+
+	void setMemberWarnings(WarningSource memberWarnings) {
+		this.memberWarnings = memberWarnings;
+	}
+
+	@Override
+	public List<String> warnings() {
+		return Stream.<WarningSource>of(this.memberWarnings, this.hub.separateClusters)
+			.flatMap((source) -> source.warnings().stream())
+			.toList();
 	}
 
 	@Override
@@ -94,7 +109,7 @@ final class ReportCollector implements HubDiagnostics {
 		return new NodeReport(statistics.window(),
 				(this.hub.ports.workers() instanceof WorkerPool pool) ? pool.threads() : 0, memory.used(),
 				memory.limit(), this.hub.store.lag(), this.hub.diagnosis.problems().count(),
-				this.hub.supervisor.inspect(true), statistics.histories());
+				this.hub.supervisor.inspect(true), statistics.histories(), warnings());
 	}
 
 	private CompletionStage<Optional<Backlog>> backlog() {

@@ -5,7 +5,9 @@
 
 package io.processhub.health;
 
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,8 @@ public class ProcessHubHealthIndicator extends AbstractHealthIndicator {
 
 	private final @Nullable NodeTls tls;
 
+	private final Supplier<List<String>> warnings;
+
 	/**
 	 * Create a new {@code ProcessHubHealthIndicator}.
 	 * @param hub the hub
@@ -46,9 +50,21 @@ public class ProcessHubHealthIndicator extends AbstractHealthIndicator {
 	 * @param tls the TLS configuration of this node, or {@code null} if TLS is off
 	 */
 	public ProcessHubHealthIndicator(ProcessHubOperations hub, @Nullable NodeTls tls) {
+		this(hub, tls, List::of);
+	}
+
+	/**
+	 * Create a new {@code ProcessHubHealthIndicator} that also reports TLS details and
+	 * warnings about the cluster. Warnings do not affect the status.
+	 * @param hub the hub
+	 * @param tls the TLS configuration of this node, or {@code null} if TLS is off
+	 * @param warnings supplies the current warnings, without blocking
+	 */
+	public ProcessHubHealthIndicator(ProcessHubOperations hub, @Nullable NodeTls tls, Supplier<List<String>> warnings) {
 		super("The health of hub '" + hub.hubId() + "' could not be read");
 		this.hub = hub;
 		this.tls = tls;
+		this.warnings = warnings;
 	}
 
 	@Override
@@ -75,6 +91,10 @@ public class ProcessHubHealthIndicator extends AbstractHealthIndicator {
 		if (problems.count() > 0) {
 			builder.withDetail("stateProblems", Map.of("unserializable", problems.unserializable(), "unreadable",
 					problems.unreadable(), "reasons", problems.reasons()));
+		}
+		List<String> warnings = this.warnings.get();
+		if (!warnings.isEmpty()) {
+			builder.withDetail("warnings", warnings);
 		}
 		if (this.tls != null) {
 			builder.withDetail("tls", this.tls.mode().toString())

@@ -31,14 +31,16 @@ class MissingQuorumWarningTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "CLUSTER", "STORE" })
-	void eachNodeWarnsOnceFromThreeNodesOn(Durability durability, CapturedOutput output) {
+	void eachNodeWarnsOnceFromTwoNodesOn(Durability durability, CapturedOutput output) {
 		this.cluster.durability = durability;
 		this.cluster.join("m1");
-		this.cluster.join("m2");
 		assertThat(output).doesNotContain(WARNING);
+		this.cluster.join("m2");
+		assertThat(StringUtils.countOccurrencesOf(output.getAll(), WARNING)).isEqualTo(2);
 		Member third = this.cluster.join("m3");
 		assertThat(StringUtils.countOccurrencesOf(output.getAll(), WARNING)).isEqualTo(3);
-		assertThat(output).contains("[counter] on 3 nodes", "processhub.hubs.test.partition-tolerance.strategy");
+		assertThat(output).contains("[counter] on 2 nodes",
+				"'processhub.hubs.test.partition-tolerance.strategy' to 'store-quorum'");
 		this.cluster.leave(third);
 		this.cluster.join("m4");
 		assertThat(StringUtils.countOccurrencesOf(output.getAll(), WARNING)).isEqualTo(4);

@@ -298,7 +298,7 @@ final class TestCluster {
 	/**
 	 * Where processes are that are to survive the end of all nodes.
 	 */
-	final InMemoryProcessStore store = new InMemoryProcessStore(
+	InMemoryProcessStore store = new InMemoryProcessStore(
 			() -> Instant.ofEpochMilli(this.scheduler.currentTimeMillis())) {
 
 		private void connect() {

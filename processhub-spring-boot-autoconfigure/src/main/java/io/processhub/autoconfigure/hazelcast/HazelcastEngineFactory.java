@@ -20,6 +20,7 @@ import io.processhub.cluster.hazelcast.bootstrap.HazelcastCluster;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterPorts;
 import io.processhub.context.SendableArguments;
 import io.processhub.context.SendableTypes;
+import io.processhub.diagnostics.WarningSource;
 import io.processhub.engine.HubEngine;
 import io.processhub.engine.HubEngineFactory;
 import io.processhub.engine.HubEnginePorts;
@@ -56,13 +57,15 @@ public final class HazelcastEngineFactory implements HubEngineFactory, AutoClose
 
 	private final @Nullable HubEngineStore store;
 
+	private final WarningSource warnings;
+
 	private final LoadSource load = new JvmLoadSource();
 
 	private final List<HazelcastClusterPorts> open = new ArrayList<>();
 
 	public HazelcastEngineFactory(HazelcastCluster cluster, MemoryBudget memory, HubExecutors executors,
 			HubScheduler scheduler, HubMonitorFactory monitors, HubObservations observations, Propagation propagation,
-			@Nullable HubEngineStore store) {
+			@Nullable HubEngineStore store, WarningSource warnings) {
 		this.cluster = cluster;
 		this.memory = memory;
 		this.executors = executors;
@@ -71,6 +74,7 @@ public final class HazelcastEngineFactory implements HubEngineFactory, AutoClose
 		this.observations = observations;
 		this.propagation = propagation;
 		this.store = store;
+		this.warnings = warnings;
 	}
 
 	@Override
@@ -89,13 +93,15 @@ public final class HazelcastEngineFactory implements HubEngineFactory, AutoClose
 		SendableArguments.check(settings.hubId(), settings.processes(), ports.codec());
 		SendableTypes.check(settings.hubId(), types.values(), ports.codec());
 		RandomGenerator random = () -> ThreadLocalRandom.current().nextLong();
-		return new HubEngine(settings, strategies,
+		HubEngine engine = new HubEngine(settings, strategies,
 				new HubEnginePorts(ports.membership(), ports.directory(), ports.messaging(), ports.broadcast(),
 						ports.codec(), this.scheduler, this.executors.workers(settings.hubId()),
 						this.executors.background(), this.executors.loopThreads(), random, this.load,
 						this.monitors.create(settings.hubId()), this.observations, this.propagation,
 						this.executors.continuations(settings.hubId()), this.store, this.memory),
 				types);
+		engine.setMemberWarnings(this.warnings);
+		return engine;
 	}
 
 	@Override

@@ -6,6 +6,7 @@
 package io.processhub.autoconfigure.health;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -19,10 +20,12 @@ import org.springframework.boot.health.contributor.CompositeHealthContributor;
 import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.context.annotation.Bean;
 
+import io.processhub.HubNotRunningException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.cluster.tls.NodeTls;
 import io.processhub.core.ProcessHubs;
+import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.health.ProcessHubHealthIndicator;
 import io.processhub.health.ProcessStoreHealthIndicator;
 import io.processhub.store.ProcessStore;
@@ -42,7 +45,18 @@ public final class ProcessHubHealthContributorAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = { "processHubHealthIndicator", "processHubHealthContributor" })
 	HealthContributor processHubHealthContributor(ProcessHubs hubs, ObjectProvider<NodeTls> tls) {
-		return contributor(hubs, (hub) -> new ProcessHubHealthIndicator(hub, tls.getIfAvailable()));
+		return contributor(hubs,
+				(hub) -> new ProcessHubHealthIndicator(hub, tls.getIfAvailable(), () -> warnings(hubs, hub.hubId())));
+	}
+
+	private static List<String> warnings(ProcessHubs hubs, String hubId) {
+		try {
+			return (hubs instanceof HubDiagnostics.Source source) ? source.diagnostics(hubId).warnings() : List.of();
+		}
+		catch (HubNotRunningException ex) {
+			// The hub has stopped during the health check
+			return List.of();
+		}
 	}
 
 	/**

@@ -60,7 +60,7 @@ public final class OrphanedRowRecovery {
 
 	private static final Duration FIRST_INTERVAL = Duration.ofSeconds(5);
 
-	private static final Duration MAX_INTERVAL = Duration.ofMinutes(5);
+	static final Duration MAX_INTERVAL = Duration.ofMinutes(5);
 
 	private static final int BACKOFF_FACTOR = 4;
 

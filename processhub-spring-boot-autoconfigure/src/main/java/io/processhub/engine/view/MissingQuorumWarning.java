@@ -15,18 +15,12 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Logs a warning once if a hub with durable processes is configured without a quorum
- * although it has enough nodes for one.
+ * Logs a warning once if a hub with durable processes runs on several nodes without a
+ * quorum.
  */
 final class MissingQuorumWarning {
 
 	private static final Log logger = LogFactory.getLog(MissingQuorumWarning.class);
-
-	/**
-	 * The minimum cluster size at which the warning is logged. With fewer nodes, a quorum
-	 * would not survive the loss of a single node.
-	 */
-	private static final int MIN_NODES = 3;
 
 	private final String hub;
 
@@ -48,12 +42,13 @@ final class MissingQuorumWarning {
 
 	void clusterChanged(Cluster cluster) {
 		int nodes = cluster.view().nodes().size();
-		if (nodes >= MIN_NODES && this.pending.compareAndSet(true, false)) {
+		if (nodes > 1 && this.pending.compareAndSet(true, false)) {
 			logger.warn(("Hub '%1$s' runs the durable process types %2$s on %3$d nodes without a quorum. In a network "
 					+ "partition, both sides run the same processes: with CLUSTER, the acknowledged changes of one "
 					+ "side are lost when the partition heals; with STORE, the sides take the processes from each "
 					+ "other, and calls fail or time out. Set 'processhub.hubs.%1$s.partition-tolerance.strategy' to "
-					+ "'static-quorum' or 'majority-quorum'")
+					+ "'store-quorum', which lets the database choose one side, and works with two nodes. Without "
+					+ "'processhub.store.type: jdbc', use 'static-quorum' or 'majority-quorum' and at least three nodes")
 				.formatted(this.hub, this.types, nodes));
 		}
 	}

@@ -6,6 +6,7 @@
 package io.processhub.engine.writer;
 
 import java.util.Map;
+import java.util.function.ObjLongConsumer;
 
 import io.processhub.StopReason;
 import io.processhub.engine.support.ReconcileTrigger;
@@ -19,11 +20,19 @@ import io.processhub.supervisor.ProcessSupervisor;
  * @param supervisor runs the instances
  * @param trigger triggers a reconciliation after an instance has stopped
  * @param monitor is notified of each fenced instance
+ * @param listener receives the process id and the epoch of each instance before it stops
  */
-public record Fence(ProcessSupervisor supervisor, ReconcileTrigger trigger, HubMonitor monitor) {
+public record Fence(ProcessSupervisor supervisor, ReconcileTrigger trigger, HubMonitor monitor,
+		ObjLongConsumer<String> listener) {
+
+	public Fence(ProcessSupervisor supervisor, ReconcileTrigger trigger, HubMonitor monitor) {
+		this(supervisor, trigger, monitor, (id, epoch) -> {
+		});
+	}
 
 	public void stop(String id, long epoch, StopReason reason) {
 		this.monitor.fenced();
+		this.listener.accept(id, epoch);
 		this.supervisor.stop(Map.of(id, epoch), reason).thenRun(this.trigger::sweep);
 	}
 
