@@ -44,6 +44,7 @@
 		<hazelcast.version>5.5.0</hazelcast.version>
 		<archunit.version>1.5.0</archunit.version>
 		<bouncycastle.version>1.87</bouncycastle.version>
+		<elytron.version>2.9.4.Final</elytron.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
 		<japicmp.version>0.27.0</japicmp.version>
 		<jmh.version>1.37</jmh.version>
@@ -126,6 +127,11 @@
 				<groupId>org.openjdk.jmh</groupId>
 				<artifactId>jmh-core</artifactId>
 				<version>${jmh.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.wildfly.security</groupId>
+				<artifactId>wildfly-elytron-x500-cert</artifactId>
+				<version>${elytron.version}</version>
 			</dependency>
 		</dependencies>
 	</dependencyManagement>

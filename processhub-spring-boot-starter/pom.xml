@@ -38,6 +38,10 @@
 			<groupId>io.netty</groupId>
 			<artifactId>netty-transport</artifactId>
 		</dependency>
+		<dependency>
+			<groupId>org.wildfly.security</groupId>
+			<artifactId>wildfly-elytron-x500-cert</artifactId>
+		</dependency>
 	</dependencies>
 
 	<build>

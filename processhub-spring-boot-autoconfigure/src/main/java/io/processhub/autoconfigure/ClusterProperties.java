@@ -76,12 +76,13 @@ public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int
 	 * Mutual TLS between nodes.
 	 *
 	 * @param bundle Name of the SSL bundle that contains the key and certificate of this
-	 * node and the CA of all nodes. By default nodes communicate in plain text.
+	 * node and the CA of all nodes. By default nodes generate their certificates with
+	 * 'jdbc' discovery, and otherwise communicate in plain text.
 	 * @param mode How strictly TLS is enforced. 'allow' and 'prefer' also accept nodes
-	 * without TLS, for use while a cluster is being switched to TLS. By default
-	 * 'require'.
-	 * @param peerName DNS name that the certificate of each node must have. By default
-	 * any certificate issued by the CA is accepted.
+	 * without TLS, for use while a cluster is being switched to TLS. 'off' disables TLS,
+	 * for example in a service mesh. By default 'require'.
+	 * @param peerName DNS name that the certificate of each node must have. Requires an
+	 * SSL bundle. By default any certificate issued by the CA is accepted.
 	 */
 	public record Ssl(@Nullable String bundle, @Nullable TlsMode mode, @Nullable String peerName) {
 	}

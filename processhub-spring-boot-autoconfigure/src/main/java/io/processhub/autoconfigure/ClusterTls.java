@@ -5,6 +5,7 @@
 
 package io.processhub.autoconfigure;
 
+import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
@@ -23,9 +24,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslStoreBundle;
+import org.springframework.util.ClassUtils;
 
 import io.processhub.autoconfigure.ClusterProperties.Ssl;
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.tls.NodeCredentials;
 import io.processhub.cluster.tls.NodeTls;
 import io.processhub.cluster.tls.PeerNameTrustManager;
@@ -33,14 +36,20 @@ import io.processhub.cluster.tls.TlsMode;
 import io.processhub.time.HubScheduler;
 
 /**
- * Creates the {@link NodeTls} of this node from an SSL bundle, and rotates its
- * credentials when the bundle is reloaded.
+ * Creates the {@link NodeTls} of this node from an SSL bundle or with a generated
+ * certificate. Rotates the credentials when the bundle is reloaded.
  */
 final class ClusterTls {
 
 	private static final Log logger = LogFactory.getLog(ClusterTls.class);
 
 	private static final String BUNDLE = "processhub.cluster.ssl.bundle";
+
+	private static final String MODE = "processhub.cluster.ssl.mode";
+
+	private static final String PEER_NAME = "processhub.cluster.ssl.peer-name";
+
+	private static final String CERTIFICATE_BUILDER = "org.wildfly.security.x500.cert.X509CertificateBuilder";
 
 	/**
 	 * The delay before a reloaded bundle that was unusable is tried again. The new
@@ -70,12 +79,26 @@ final class ClusterTls {
 
 	/**
 	 * Create the TLS configuration that the properties describe.
-	 * @return the configuration, or {@code null} only if none of the TLS properties is
-	 * set
+	 * @param registration the registration in the node table, if the node uses that table
+	 * @return the configuration, or {@code null} for plain text
 	 */
-	static @Nullable NodeTls create(Ssl properties, Supplier<@Nullable SslBundles> provider, HubScheduler scheduler,
-			Executor background) {
+	static @Nullable NodeTls create(Ssl properties, @Nullable NodeRegistration registration,
+			Supplier<@Nullable SslBundles> provider, HubScheduler scheduler, Executor background) {
 		String name = properties.bundle();
+		if (properties.mode() == TlsMode.OFF) {
+			if (name != null || properties.peerName() != null) {
+				throw new InvalidHubPropertyException(MODE,
+						"'%s' is 'off', but '%s' asks for TLS.".formatted(MODE, (name != null) ? BUNDLE : PEER_NAME),
+						"Remove one of the two properties.", null);
+			}
+			logger.info("Connections between nodes are neither encrypted nor authenticated, as '%s' is 'off'"
+				.formatted(MODE));
+			return null;
+		}
+		if (name == null && registration != null) {
+			return logStart(generate(properties, registration),
+					"a generated certificate, and trusts the certificates in the node table");
+		}
 		if (name == null && properties.mode() == null && properties.peerName() == null) {
 			return null;
 		}
@@ -83,7 +106,9 @@ final class ClusterTls {
 			throw invalid(
 					"Properties under 'processhub.cluster.ssl' are set, but '%s' names no SSL bundle."
 						.formatted(BUNDLE),
-					"Name a bundle, or remove these properties if nodes are to talk in plain text.", null);
+					"Name a bundle, or remove these properties. Without them, nodes generate their certificates if "
+							+ "'processhub.cluster.discovery' is 'jdbc', and otherwise use plain text.",
+					null);
 		}
 		SslBundles bundles = provider.get();
 		List<String> names = (bundles != null) ? bundles.getBundleNames() : List.of();
@@ -96,8 +121,34 @@ final class ClusterTls {
 		ClusterTls cluster = new ClusterTls(name, properties, bundles,
 				(task) -> scheduler.schedule(RETRY_DELAY, () -> background.execute(task)));
 		bundles.addBundleUpdateHandler(name, cluster::update);
-		cluster.logStart();
-		return cluster.tls;
+		return logStart(cluster.tls, "the certificate " + cluster.tls.credentials());
+	}
+
+	private static NodeTls generate(Ssl properties, NodeRegistration registration) {
+		if (properties.peerName() != null) {
+			throw new InvalidHubPropertyException(PEER_NAME,
+					"'%s' is set, but the generated certificates of the discovery 'jdbc' have no DNS names."
+						.formatted(PEER_NAME),
+					"Remove the property, because nodes trust only the certificates in the node table, or set '%s'."
+						.formatted(BUNDLE),
+					null);
+		}
+		if (!ClassUtils.isPresent(CERTIFICATE_BUILDER, ClusterTls.class.getClassLoader())) {
+			throw invalid(
+					"This node cannot generate its certificate, because WildFly Elytron is not on the class path.",
+					"Add org.wildfly.security:wildfly-elytron-x500-cert, which the starter includes, or set '%s'."
+						.formatted(BUNDLE),
+					null);
+		}
+		try {
+			return NodeTls.generate(registration, Objects.requireNonNullElse(properties.mode(), TlsMode.REQUIRE));
+		}
+		catch (GeneralSecurityException | IOException | IllegalArgumentException ex) {
+			throw invalid("This node cannot generate its certificate: %s.".formatted(NodeTls.reason(ex)),
+					"Allow TLS 1.3 and ECDSA with the curve P-256 in the security settings of the JVM, or set '%s'."
+						.formatted(BUNDLE),
+					ex);
+		}
 	}
 
 	/**
@@ -106,18 +157,18 @@ final class ClusterTls {
 	 */
 	static InvalidHubPropertyException unencryptedInstanceFailure(String instance) {
 		return invalid(
-				"'%s' is set, but the hubs would use the application's Hazelcast instance '%s', which has no TLS."
-					.formatted(BUNDLE, instance),
+				"TLS is enabled, but the hubs would use the application's Hazelcast instance '%s', which has no TLS."
+					.formatted(instance),
 				"Set 'processhub.cluster.own-instance' to true to give the hubs a member of their own.", null);
 	}
 
-	private void logStart() {
-		logger.info("TLS between nodes is in the mode '%s', with the certificate %s".formatted(this.tls.mode(),
-				this.tls.credentials()));
-		if (this.tls.mode().acceptsPlainText()) {
+	private static NodeTls logStart(NodeTls tls, String certificate) {
+		logger.info("TLS between nodes is in the mode '%s', with %s".formatted(tls.mode(), certificate));
+		if (tls.mode().acceptsPlainText()) {
 			logger.warn("Any host that can reach the cluster port can join without a certificate until "
 					+ "'processhub.cluster.ssl.mode' is 'require'");
 		}
+		return tls;
 	}
 
 	/**

@@ -60,6 +60,7 @@ import io.processhub.autoconfigure.threads.HubExecutors;
 import io.processhub.autoconfigure.warmup.WarmUp;
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Discovery;
+import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.direct.DirectSettings;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastCluster;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
@@ -143,10 +144,10 @@ class HubHazelcastConfiguration {
 	 * run time would be ignored.
 	 */
 	@Bean
-	@Nullable NodeTls processHubTls(ProcessHubProperties properties, ObjectProvider<SslBundles> bundles, HubScheduler scheduler,
-			HubExecutors executors) {
-		return ClusterTls.create(properties.cluster().ssl(), bundles::getIfAvailable, scheduler,
-				executors.background());
+	@Nullable NodeTls processHubTls(ProcessHubProperties properties, ObjectProvider<NodeRegistration> registration,
+			ObjectProvider<SslBundles> bundles, HubScheduler scheduler, HubExecutors executors) {
+		return ClusterTls.create(properties.cluster().ssl(), registration.getIfAvailable(), bundles::getIfAvailable,
+				scheduler, executors.background());
 	}
 
 	@Bean(ENGINES)

@@ -133,7 +133,7 @@ class ClusterTlsTests {
 			return null;
 		}).given(scheduler).schedule(any(), any());
 		DefaultSslBundleRegistry bundles = new DefaultSslBundleRegistry("nodes", this.identity.bundle());
-		NodeTls tls = ClusterTls.create(new ClusterProperties.Ssl("nodes", null, null), () -> bundles, scheduler,
+		NodeTls tls = ClusterTls.create(new ClusterProperties.Ssl("nodes", null, null), null, () -> bundles, scheduler,
 				Runnable::run);
 		bundles.updateBundle("nodes", this.ca.issue("early", Instant.now().plusSeconds(2)).bundle());
 		await().untilAsserted(() -> {

@@ -10,17 +10,25 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NestedExceptionUtils;
 
+import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.Registration;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
@@ -43,15 +51,35 @@ public final class NodeTls {
 
 	private final RateLimitedLog plainText = new RateLimitedLog(logger, System::nanoTime);
 
-	private final AtomicInteger plainConnections = new AtomicInteger();
+	private final Set<Object> plainConnections = ConcurrentHashMap.newKeySet();
 
 	private final TlsMode mode;
+
+	private final @Nullable PublishedCertificates published;
 
 	private volatile NodeCredentials credentials;
 
 	public NodeTls(NodeCredentials credentials, TlsMode mode) {
+		this(credentials, mode, null);
+	}
+
+	private NodeTls(NodeCredentials credentials, TlsMode mode, @Nullable PublishedCertificates published) {
 		this.credentials = credentials;
 		this.mode = mode;
+		this.published = published;
+	}
+
+	/**
+	 * Create an instance that has a new key pair, and trusts only the certificates in the
+	 * node table.
+	 * @param registration publishes the new certificate, and must not have registered yet
+	 */
+	public static NodeTls generate(NodeRegistration registration, TlsMode mode)
+			throws GeneralSecurityException, IOException {
+		NodeCredentials credentials = SelfSignedKeys.generate();
+		PublishedCertificates published = new PublishedCertificates(registration);
+		published.publish(credentials.certificate());
+		return new NodeTls(credentials, mode, published);
 	}
 
 	public TlsMode mode() {
@@ -71,11 +99,35 @@ public final class NodeTls {
 
 	/**
 	 * Create the engine for a new connection. The engine requires a certificate from the
-	 * peer.
+	 * peer. No application data may pass in either direction until {@link #authenticate}
+	 * has accepted that certificate.
 	 * @param client whether this node has initiated the connection
 	 */
 	public SSLEngine engine(boolean client) {
 		return this.credentials.engine(client);
+	}
+
+	/**
+	 * Check the peer of a completed handshake, without blocking. The certificate of a
+	 * known node is accepted at once.
+	 * @return a future with the reason to reject the peer, if there is one
+	 * @throws SSLPeerUnverifiedException if the handshake has failed
+	 */
+	public CompletableFuture<Optional<String>> authenticate(SSLEngine engine) throws SSLPeerUnverifiedException {
+		X509Certificate peer = (X509Certificate) engine.getSession().getPeerCertificates()[0];
+		// The trust manager of an SSL bundle has already checked the certificate
+		return (this.published == null || peer.equals(this.credentials.certificate()))
+				? CompletableFuture.completedFuture(Optional.empty()) : this.published.check(peer);
+	}
+
+	/**
+	 * Decide, without blocking, whether to open a connection with TLS. The decision never
+	 * depends on the behaviour of the peer, so a failed handshake causes no downgrade.
+	 * @param address the cluster address of the peer, as {@code host:port}
+	 */
+	public CompletableFuture<Boolean> connectsWithTls(String address) {
+		return (this.published != null && this.mode == TlsMode.PREFER) ? this.published.existsFor(address)
+				: CompletableFuture.completedFuture(this.mode.connectsWithTls());
 	}
 
 	/**
@@ -102,21 +154,22 @@ public final class NodeTls {
 
 	/**
 	 * Log and count a plain-text connection.
-	 * @return a registration that must be closed exactly once, when the connection closes
+	 * @return a registration that must be closed when the connection closes
 	 */
 	public Registration usesPlainText(SocketAddress peer) {
 		this.plainText.warn(() -> ("The connection with %s is neither encrypted nor authenticated, as "
 				+ "'processhub.cluster.ssl.mode' is '%s'")
 			.formatted(peer, this.mode));
-		this.plainConnections.incrementAndGet();
-		return this.plainConnections::decrementAndGet;
+		Object connection = new Object();
+		this.plainConnections.add(connection);
+		return () -> this.plainConnections.remove(connection);
 	}
 
 	/**
 	 * Return the number of open plain-text connections.
 	 */
 	public int plainConnections() {
-		return this.plainConnections.get();
+		return this.plainConnections.size();
 	}
 
 	/**

@@ -8,8 +8,9 @@ package io.processhub.cluster.tls;
 import java.util.Locale;
 
 /**
- * Whether a node requires TLS. To migrate a running plain-text cluster to TLS, deploy the
- * modes in their declared order. Only nodes with equal or adjacent modes can communicate.
+ * Whether a node requires TLS. To migrate a running plain-text cluster to TLS, deploy
+ * {@link #ALLOW}, {@link #PREFER} and {@link #REQUIRE} in this order. Nodes with
+ * generated certificates can skip {@code ALLOW}.
  */
 public enum TlsMode {
 
@@ -19,21 +20,28 @@ public enum TlsMode {
 	ALLOW,
 
 	/**
-	 * Accept TLS and plain text, and connect with TLS.
+	 * Accept TLS and plain text, and connect with TLS. A node with a generated
+	 * certificate connects in plain text to nodes that have published none.
 	 */
 	PREFER,
 
 	/**
 	 * Use TLS for all connections, and reject plain text.
 	 */
-	REQUIRE;
+	REQUIRE,
+
+	/**
+	 * Use plain text for all connections, for example because a service mesh protects
+	 * them.
+	 */
+	OFF;
 
 	public boolean acceptsPlainText() {
 		return this != REQUIRE;
 	}
 
 	public boolean connectsWithTls() {
-		return this != ALLOW;
+		return this == PREFER || this == REQUIRE;
 	}
 
 	@Override

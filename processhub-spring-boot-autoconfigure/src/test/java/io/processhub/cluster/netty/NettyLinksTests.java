@@ -28,6 +28,8 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.processhub.cluster.direct.Contacts;
 import io.processhub.cluster.direct.Link;
@@ -35,6 +37,7 @@ import io.processhub.cluster.direct.Links.HubLinks;
 import io.processhub.cluster.direct.Links.LinkListener;
 import io.processhub.cluster.direct.Packet;
 import io.processhub.cluster.tls.NodeTls;
+import io.processhub.cluster.tls.RegisteredNodes;
 import io.processhub.cluster.tls.TlsMode;
 import io.processhub.testing.FreePorts;
 import io.processhub.testing.TcpProxy;
@@ -49,9 +52,9 @@ class NettyLinksTests {
 
 	private static final String LOOPBACK = "127.0.0.1";
 
-	private final Side first = new Side("a", tls());
+	private Side first = new Side("a", tls());
 
-	private final Side second = new Side("b", tls());
+	private Side second = new Side("b", tls());
 
 	/**
 	 * Return the TLS of both sides. Called before the fields of subclasses are set.
@@ -240,6 +243,18 @@ class NettyLinksTests {
 	@Test
 	void nobodyIsLetInWithACertificateOfAnotherCa() {
 		assertRefused(new TestCa().issue("stranger").tls(TlsMode.REQUIRE));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true,true,connected", "false,true,failed", "true,false,failed" })
+	void generatedCertificatesOfBothSidesNeedARow(boolean clientHasRow, boolean serverHasRow, String result) {
+		try (RegisteredNodes table = new RegisteredNodes()) {
+			close();
+			this.second = new Side("b", serverHasRow ? table.add() : table.addWithoutRow());
+			this.first = new Side("a", clientHasRow ? table.add() : table.addWithoutRow());
+			this.first.hub().connect("b");
+			assertThat(this.first.next()).isEqualTo(result);
+		}
 	}
 
 	void assertRefused(@Nullable NodeTls tls) {

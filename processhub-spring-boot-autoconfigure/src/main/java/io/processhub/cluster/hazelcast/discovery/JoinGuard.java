@@ -120,6 +120,10 @@ public final class JoinGuard {
 				|| this.node.getJoiner().isBlacklisted(address)) {
 			return;
 		}
+		// With TLS, the join already skips an address whose handshake fails or times out
+		if (TlsMember.connectsWithTls(this.node.hazelcastInstance, address)) {
+			return;
+		}
 		PortProbe probe = this.probes.computeIfAbsent(address, PortProbe::new);
 		PortProbe.Result result = probe.poll();
 		if (result == PortProbe.Result.OTHER_PROGRAM) {
@@ -199,10 +203,7 @@ public final class JoinGuard {
 				this.current = null;
 			}
 			boolean starting = event.getState() == LifecycleEvent.LifecycleState.STARTING;
-			// Guard the join only if the member connects without TLS. With TLS, the join
-			// already skips an address whose TLS handshake times out.
-			if ((starting || event.getState() == LifecycleEvent.LifecycleState.MERGING)
-					&& !TlsMember.connectsWithTls(this.instance)) {
+			if (starting || event.getState() == LifecycleEvent.LifecycleState.MERGING) {
 				start(starting);
 			}
 		}

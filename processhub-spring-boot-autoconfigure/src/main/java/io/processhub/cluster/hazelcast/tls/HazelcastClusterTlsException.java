@@ -32,9 +32,9 @@ public final class HazelcastClusterTlsException extends RuntimeException {
 
 	static HazelcastClusterTlsException enterprise() {
 		return new HazelcastClusterTlsException(
-				"Hazelcast Enterprise is on the class path, and 'processhub.cluster.ssl.bundle' would switch it off.",
-				"Configure the TLS of Hazelcast Enterprise instead, and set 'processhub.cluster.direct-messages' to "
-						+ "false, so that all messages go through it.",
+				"Hazelcast Enterprise is on the class path, and the TLS of ProcessHub would switch it off.",
+				"Configure the TLS of Hazelcast Enterprise instead. Set 'processhub.cluster.ssl.mode' to 'off', without a "
+						+ "bundle, and 'processhub.cluster.direct-messages' to false, so that all messages go through Hazelcast.",
 				null);
 	}
 

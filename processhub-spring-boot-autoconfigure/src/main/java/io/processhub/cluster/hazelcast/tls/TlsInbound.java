@@ -30,8 +30,9 @@ final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 	private boolean begun;
 
 	/**
-	 * Decrypted bytes that did not fit into the buffer of the next handler, which may be
-	 * as small as three bytes. This buffer is kept in read mode.
+	 * Decrypted bytes that wait for the check of the peer, or that did not fit into the
+	 * buffer of the next handler, which may be as small as three bytes. This buffer is
+	 * kept in read mode.
 	 */
 	private ByteBuffer overflow = ByteBuffer.allocate(0);
 
@@ -69,7 +70,13 @@ final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 	}
 
 	private HandlerStatus decrypt() throws SSLException {
-		while (TlsLink.move(this.overflow, this.dst) == HandlerStatus.CLEAN) {
+		while (true) {
+			if (this.overflow.hasRemaining() && !this.link.checkPeer()) {
+				return HandlerStatus.BLOCKED;
+			}
+			if (TlsLink.move(this.overflow, this.dst) == HandlerStatus.DIRTY) {
+				return HandlerStatus.DIRTY;
+			}
 			if (!this.src.hasRemaining()) {
 				return HandlerStatus.CLEAN;
 			}
@@ -95,18 +102,19 @@ final class TlsInbound extends InboundHandler<ByteBuffer, ByteBuffer> {
 				return HandlerStatus.BLOCKED;
 			}
 		}
-		return HandlerStatus.DIRTY;
 	}
 
 	private SSLEngineResult unwrap() throws SSLException {
 		SSLEngine engine = this.link.engine();
-		SSLEngineResult result = engine.unwrap(this.src, this.dst);
-		if (result.getStatus() != Status.BUFFER_OVERFLOW) {
-			return result;
+		if (this.link.isPeerTrusted()) {
+			SSLEngineResult result = engine.unwrap(this.src, this.dst);
+			if (result.getStatus() != Status.BUFFER_OVERFLOW) {
+				return result;
+			}
 		}
 		int size = engine.getSession().getApplicationBufferSize();
 		this.overflow = (this.overflow.capacity() < size) ? ByteBuffer.allocate(size) : this.overflow.clear();
-		result = engine.unwrap(this.src, this.overflow);
+		SSLEngineResult result = engine.unwrap(this.src, this.overflow);
 		this.overflow.flip();
 		if (result.getStatus() == Status.BUFFER_OVERFLOW) {
 			throw new SSLException("A TLS record is larger than " + size + " bytes");

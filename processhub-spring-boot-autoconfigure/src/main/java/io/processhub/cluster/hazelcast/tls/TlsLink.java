@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 import javax.net.ssl.SSLEngine;
@@ -24,6 +25,7 @@ import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.ServerContext;
 
 import io.processhub.cluster.Registration;
+import io.processhub.cluster.hazelcast.MemberAddresses;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
@@ -63,20 +65,35 @@ public final class TlsLink {
 	 */
 	private final CompletableFuture<Boolean> authenticated = new CompletableFuture<>();
 
+	private final AtomicBoolean protocolRequested = new AtomicBoolean();
+
+	private final AtomicBoolean peerCheckStarted = new AtomicBoolean();
+
+	private volatile boolean peerTrusted;
+
 	TlsLink(Channel channel, ServerContext context, NodeTls tls) throws SSLException {
 		this.channel = channel;
 		this.context = context;
 		this.tls = tls;
-		this.phase = new AtomicReference<>(channel.isClientMode() ? Phase.TLS : Phase.UNDECIDED);
+		this.phase = new AtomicReference<>(Phase.UNDECIDED);
 		this.engine = tls.engine(channel.isClientMode());
 		this.engine.beginHandshake();
 		channel.addCloseListener((closed) -> this.authenticated.cancel(false));
 		this.authenticated.completeOnTimeout(false, NodeTls.HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
 			.thenAccept((inTime) -> {
 				if (!inTime) {
-					refuse("no handshake within %d s".formatted(NodeTls.HANDSHAKE_TIMEOUT.toSeconds()));
+					timedOut();
 				}
 			});
+	}
+
+	private void timedOut() {
+		String reason = "no handshake within %d s".formatted(NodeTls.HANDSHAKE_TIMEOUT.toSeconds());
+		// Do not log an inbound connection that has sent nothing, which is a port probe
+		if (this.channel.isClientMode() || phase() != Phase.UNDECIDED) {
+			recordFailure(reason);
+		}
+		close(reason);
 	}
 
 	SSLEngine engine() {
@@ -103,21 +120,76 @@ public final class TlsLink {
 	 */
 	void begin(byte first) {
 		if (first >= FIRST_RECORD_TYPE && first <= LAST_RECORD_TYPE) {
-			this.phase.compareAndSet(Phase.UNDECIDED, Phase.TLS);
+			select(Phase.TLS);
 		}
-		else if (this.tls.mode().acceptsPlainText() && this.phase.compareAndSet(Phase.UNDECIDED, Phase.PLAIN)) {
+		else if (!this.channel.isClientMode() && this.tls.mode().acceptsPlainText()) {
+			select(Phase.PLAIN);
+		}
+		else if (phase() != Phase.PLAIN) {
+			refuse("it uses plain text, and 'processhub.cluster.ssl.mode' is '%s' here".formatted(this.tls.mode()));
+		}
+	}
+
+	/**
+	 * Choose between TLS and plain text if this member has opened the connection.
+	 * @return {@code BLOCKED}, because the choice wakes up the outbound pipeline
+	 */
+	HandlerStatus awaitProtocol() {
+		if (this.channel.isClientMode() && this.protocolRequested.compareAndSet(false, true)) {
+			if (this.channel.attributeMap().get(Address.class) instanceof Address address) {
+				this.tls.connectsWithTls(MemberAddresses.format(address))
+					.thenAccept((encrypted) -> select(encrypted ? Phase.TLS : Phase.PLAIN));
+			}
+			else {
+				select(Phase.TLS);
+			}
+		}
+		return HandlerStatus.BLOCKED;
+	}
+
+	private void select(Phase protocol) {
+		if (this.phase.compareAndSet(Phase.UNDECIDED, protocol) && protocol == Phase.PLAIN) {
 			reportPlainText(this.channel, this.tls);
 			markAuthenticated();
 		}
-		else {
-			refuse("it uses plain text, and 'processhub.cluster.ssl.mode' is '%s' here".formatted(this.tls.mode()));
-		}
 		this.channel.outboundPipeline().wakeup();
+	}
+
+	boolean isPeerTrusted() {
+		return this.peerTrusted;
+	}
+
+	/**
+	 * Return whether application data may pass. The first call after the handshake starts
+	 * the check of the peer's certificate, which either wakes up both pipelines or closes
+	 * the connection.
+	 */
+	boolean checkPeer() {
+		if (!this.peerTrusted && this.peerCheckStarted.compareAndSet(false, true)) {
+			try {
+				this.tls.authenticate(this.engine)
+					.thenAccept((rejection) -> rejection.ifPresentOrElse(this::refuse, this::trustPeer));
+			}
+			catch (SSLException ex) {
+				// The handshake has failed in the other handler, which reports the cause
+			}
+		}
+		return this.peerTrusted;
+	}
+
+	private void trustPeer() {
+		this.peerTrusted = true;
+		this.channel.outboundPipeline().wakeup();
+		this.channel.inboundPipeline().wakeup();
 	}
 
 	static void reportPlainText(Channel channel, NodeTls tls) {
 		Registration open = tls.usesPlainText(channel.remoteSocketAddress());
 		channel.addCloseListener((closed) -> open.close());
+		// Hazelcast does not call a listener that is added to a closed channel
+		if (channel.isClosed()) {
+			open.close();
+		}
 	}
 
 	/**

@@ -7,6 +7,7 @@ package io.processhub.cluster.hazelcast.tls;
 
 import java.util.function.Function;
 
+import com.hazelcast.cluster.Address;
 import com.hazelcast.config.AdvancedNetworkConfig;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
@@ -22,6 +23,7 @@ import org.apache.commons.logging.LogFactory;
 
 import org.springframework.util.ClassUtils;
 
+import io.processhub.cluster.hazelcast.MemberAddresses;
 import io.processhub.cluster.tls.NodeTls;
 
 /**
@@ -35,7 +37,7 @@ public final class TlsMember {
 
 	private static final String ENCRYPTED = "processhub.tls";
 
-	private static final String CONNECTS_WITH_TLS = "processhub.tls.outbound";
+	private static final String SETTINGS = "processhub.tls.settings";
 
 	private TlsMember() {
 	}
@@ -72,10 +74,12 @@ public final class TlsMember {
 	}
 
 	/**
-	 * Return whether a member, which may still be starting, opens connections with TLS.
+	 * Return whether a member, which may still be starting, connects to an address with
+	 * TLS. May block briefly.
 	 */
-	public static boolean connectsWithTls(HazelcastInstance instance) {
-		return instance.getUserContext().containsKey(CONNECTS_WITH_TLS);
+	public static boolean connectsWithTls(HazelcastInstance instance, Address address) {
+		return instance.getUserContext().get(SETTINGS) instanceof NodeTls tls
+				&& tls.connectsWithTls(MemberAddresses.format(address)).join();
 	}
 
 	private static void logOtherPorts(Config config) {
@@ -114,9 +118,7 @@ public final class TlsMember {
 			if (!this.context.isUsed()) {
 				throw HazelcastClusterTlsException.unsupported(null);
 			}
-			if (this.tls.mode().connectsWithTls()) {
-				instance.getUserContext().put(CONNECTS_WITH_TLS, true);
-			}
+			instance.getUserContext().put(SETTINGS, this.tls);
 		}
 
 		@Override

@@ -43,7 +43,7 @@ final class TlsOutbound extends OutboundHandler<ByteBuffer, ByteBuffer> {
 		this.dst.compact();
 		try {
 			return switch (this.link.phase()) {
-				case UNDECIDED -> HandlerStatus.BLOCKED;
+				case UNDECIDED -> this.link.awaitProtocol();
 				case TLS -> encrypt();
 				case PLAIN -> TlsLink.move(this.src, this.dst);
 				case FAILED -> alert();
@@ -70,6 +70,9 @@ final class TlsOutbound extends OutboundHandler<ByteBuffer, ByteBuffer> {
 			boolean handshaking = handshake == HandshakeStatus.NEED_WRAP;
 			if (!handshaking && !this.src.hasRemaining()) {
 				return HandlerStatus.CLEAN;
+			}
+			if (!handshaking && !this.link.checkPeer()) {
+				return HandlerStatus.BLOCKED;
 			}
 			SSLEngineResult result = engine.wrap(handshaking ? this.nothing : this.src, this.dst);
 			if (result.getStatus() == Status.BUFFER_OVERFLOW) {
