@@ -30,8 +30,6 @@ final class ClusterSettingsMapper {
 
 	private static final String PREFIX = "processhub.cluster.";
 
-	private static final String DEFAULT_NAME = "processhub";
-
 	private static final String KUBERNETES = PREFIX + "kubernetes.";
 
 	private static final Pattern DNS_NAME = Pattern.compile("[A-Za-z0-9_-]+(\\.[A-Za-z0-9_-]+)*\\.?");
@@ -48,7 +46,7 @@ final class ClusterSettingsMapper {
 
 	static ClusterSettings map(ClusterProperties properties, @Nullable String nodeName,
 			Collection<String> applicationPackages, @Nullable String application) {
-		String name = (properties.name() != null) ? properties.name().strip() : DEFAULT_NAME;
+		String name = (properties.name() != null) ? properties.name().strip() : ClusterSettings.DEFAULT_NAME;
 		PropertyChecks.hasText(PREFIX + "name", name);
 		PropertyChecks.between(PREFIX + "port", properties.port(), 1, 65_535);
 		PropertyChecks.atLeast(PREFIX + "port-count", properties.portCount(), 1);

@@ -34,7 +34,7 @@ public final class ConfiguredHubCatalog implements HubCatalog {
 	private final TypedBinder typedBinder;
 
 	public ConfiguredHubCatalog(ProcessHubProperties properties, ConfigurableListableBeanFactory beanFactory) {
-		ConfiguredHubs configured = ConfiguredHubs.of(properties.hubs());
+		ConfiguredHubs configured = ConfiguredHubs.of(properties, beanFactory);
 		this.hubs = configured.hubs();
 		this.processes = HubProcessScanner.scan(beanFactory, configured.ids(), configured.primary(),
 				DurationStyle::detectAndParse);

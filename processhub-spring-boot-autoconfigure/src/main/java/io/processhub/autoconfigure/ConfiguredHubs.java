@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -20,6 +21,8 @@ import org.springframework.util.StringUtils;
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.autoconfigure.bind.PropertyChecks;
 import io.processhub.autoconfigure.bind.Suggestions;
+import io.processhub.autoconfigure.strategy.StrategyOptions;
+import io.processhub.cluster.ClusterSettings;
 import io.processhub.context.HubConfigurationException;
 
 /**
@@ -32,12 +35,28 @@ record ConfiguredHubs(Map<String, HubProperties> hubs, String primary) {
 
 	static final String DEFAULT = "default";
 
-	static ConfiguredHubs of(Map<String, HubProperties> hubs) {
-		if (hubs.isEmpty()) {
-			return new ConfiguredHubs(Map.of(DEFAULT, defaults()), DEFAULT);
-		}
+	static ConfiguredHubs of(ProcessHubProperties properties, BeanFactory beanFactory) {
+		Map<String, HubProperties> hubs = new LinkedHashMap<>(
+				properties.hubs().isEmpty() ? Map.of(DEFAULT, defaults()) : properties.hubs());
 		hubs.keySet().forEach(ConfiguredHubs::check);
+		if (properties.cluster().discovery() == ClusterSettings.Discovery.JDBC) {
+			StrategyOptions options = new StrategyOptions(beanFactory.getBean(Environment.class));
+			hubs.replaceAll(
+					(id, hub) -> options.isSet(id, "partition-tolerance", "strategy") ? hub : withStoreQuorum(hub));
+		}
 		return new ConfiguredHubs(hubs, primary(hubs));
+	}
+
+	private static HubProperties withStoreQuorum(HubProperties hub) {
+		HubProperties.PartitionTolerance options = hub.partitionTolerance();
+		return new HubProperties(hub.primary(), hub.callTimeout(), hub.discoveryInterval(), hub.purgeInterval(),
+				hub.migrationBaseTimeout(), hub.deadlockRecoveryTimeout(), hub.maxConcurrentMigrations(),
+				hub.maxMoveDelay(), hub.maxConcurrentStarts(), hub.mailboxCapacity(), hub.supervisor(),
+				hub.durability(), hub.processes(), hub.distribution(), hub.redundancy(), hub.migration(),
+				hub.synchronization(),
+				new HubProperties.PartitionTolerance("store-quorum", options.properties(), options.quorumSize(),
+						options.startupConfirm(), options.thresholdTime(), options.initialClusterSize(),
+						options.trackMaxSize()));
 	}
 
 	Set<String> ids() {

@@ -56,6 +56,7 @@ import io.processhub.autoconfigure.hazelcast.ClusterStartFailures;
 import io.processhub.autoconfigure.hazelcast.HazelcastEngineFactory;
 import io.processhub.autoconfigure.hazelcast.HazelcastLog;
 import io.processhub.autoconfigure.hazelcast.JoinLogSilencer;
+import io.processhub.autoconfigure.hazelcast.MemberListProvider;
 import io.processhub.autoconfigure.threads.HubExecutors;
 import io.processhub.autoconfigure.warmup.WarmUp;
 import io.processhub.cluster.ClusterSettings;
@@ -203,7 +204,7 @@ class HubHazelcastConfiguration {
 				(processes != null) ? new HubEngineStore(processes, executors.store(),
 						beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable(), executors.tasks(),
 						CommitFaults.NONE) : null,
-				loopback);
+				loopback, beanFactory.getBeanProvider(MemberListProvider.class).getIfAvailable());
 	}
 
 	@Bean

@@ -199,7 +199,8 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	 * Properties of the behavior during a network partition (split brain).
 	 *
 	 * @param strategy Strategy that decides which side of a network partition may keep
-	 * running processes: a built-in one, or the name of a bean.
+	 * running processes: a built-in one, or the name of a bean. With the discovery
+	 * 'jdbc', the default is 'store-quorum'.
 	 * @param properties Options of a custom strategy.
 	 * @param quorumSize Number of nodes that 'static-quorum' requires, or percentage that
 	 * 'dynamic-quorum' requires, more than half in both cases. By default it is not set,

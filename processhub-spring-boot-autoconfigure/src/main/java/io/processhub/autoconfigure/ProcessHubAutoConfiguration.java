@@ -101,7 +101,7 @@ public final class ProcessHubAutoConfiguration {
 		EnvironmentVariableHubCheck.check(environment, properties.hubs().keySet());
 		UnknownPropertyWarnings.warn(environment, ConfigurationPropertyName.of(ProcessHubProperties.PREFIX),
 				ProcessHubProperties.class);
-		ConfiguredHubs configured = ConfiguredHubs.of(properties.hubs());
+		ConfiguredHubs configured = ConfiguredHubs.of(properties, beanFactory);
 		Map<String, HubProcesses> found = HubProcessScanner.scan(beanFactory, configured.ids(), configured.primary(),
 				DurationStyle::detectAndParse);
 		TypedBinder typedBinder = new TypedBinder(beanFactory);

@@ -34,6 +34,7 @@ import io.processhub.strategy.partition.Divergence;
 import io.processhub.strategy.partition.DynamicQuorum;
 import io.processhub.strategy.partition.MajorityQuorum;
 import io.processhub.strategy.partition.StaticQuorum;
+import io.processhub.strategy.partition.StoreQuorum;
 import io.processhub.strategy.redundancy.Replication;
 import io.processhub.strategy.redundancy.Singularity;
 import io.processhub.strategy.synchronization.Gossip;
@@ -193,7 +194,8 @@ final class StrategyResolver {
 					}
 					return new DynamicQuorum(percent, properties.thresholdTime());
 				}, "majority-quorum",
-				() -> new MajorityQuorum(properties.initialClusterSize(), properties.trackMaxSize()));
+				() -> new MajorityQuorum(properties.initialClusterSize(), properties.trackMaxSize()), "store-quorum",
+				StoreQuorum::new);
 		return resolve(hub, "partition-tolerance", properties.strategy(), PartitionToleranceStrategy.class, builtIn);
 	}
 

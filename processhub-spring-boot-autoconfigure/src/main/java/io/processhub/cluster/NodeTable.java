@@ -52,10 +52,18 @@ public interface NodeTable {
 	boolean removeIfStale(String id, Duration age);
 
 	/**
+	 * Return the JDBC URL of the database, or {@code null} if it is not known. The URL
+	 * may contain credentials. This method does not block.
+	 */
+	default @Nullable String url() {
+		return null;
+	}
+
+	/**
 	 * The data that a node publishes.
 	 *
 	 * @param id the identity of this run of the node, with at most 64 characters
-	 * @param name the name of the node, with at most 255 characters
+	 * @param name the name of the node
 	 * @param addresses the addresses of the node, each as {@code host:port}; empty if the
 	 * node does not listen yet
 	 * @param protocolVersion the version of the ProcessHub protocol

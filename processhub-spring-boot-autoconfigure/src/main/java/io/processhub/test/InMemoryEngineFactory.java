@@ -41,6 +41,7 @@ import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
+import io.processhub.strategy.partition.Divergence;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler;
 import io.processhub.work.WorkerThreads;
@@ -124,10 +125,21 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 				this.classLoader);
 		SendableArguments.check(settings.hubId(), settings.processes(), codec);
 		SendableTypes.check(settings.hubId(), types.values(), codec);
-		InMemoryHub hub = new InMemoryHub(settings, strategies, onWorkers, this.executor, this.failures,
-				(member) -> ports(member, codec));
+		InMemoryHub hub = new InMemoryHub(settings, withoutMemberList(strategies), onWorkers, this.executor,
+				this.failures, (member) -> ports(member, codec));
 		this.hubs.put(settings.hubId(), hub);
 		return hub.first().engine();
+	}
+
+	/**
+	 * Let the remaining nodes continue at once. An in-memory cluster has no network
+	 * partitions, so a member list would come to the same decision, but only after
+	 * timeouts.
+	 */
+	private static HubEngineStrategies withoutMemberList(HubEngineStrategies strategies) {
+		return strategies.partitionTolerance().usesMemberList() ? new HubEngineStrategies(strategies.distribution(),
+				strategies.redundancy(), strategies.migration(), strategies.synchronization(), new Divergence())
+				: strategies;
 	}
 
 	private HubEnginePorts ports(InMemoryMember member, PayloadCodec codec) {

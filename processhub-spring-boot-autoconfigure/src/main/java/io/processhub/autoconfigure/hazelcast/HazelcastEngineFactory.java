@@ -59,13 +59,15 @@ public final class HazelcastEngineFactory implements HubEngineFactory, AutoClose
 
 	private final WarningSource warnings;
 
+	private final @Nullable MemberListProvider memberLists;
+
 	private final LoadSource load = new JvmLoadSource();
 
 	private final List<HazelcastClusterPorts> open = new ArrayList<>();
 
 	public HazelcastEngineFactory(HazelcastCluster cluster, MemoryBudget memory, HubExecutors executors,
 			HubScheduler scheduler, HubMonitorFactory monitors, HubObservations observations, Propagation propagation,
-			@Nullable HubEngineStore store, WarningSource warnings) {
+			@Nullable HubEngineStore store, WarningSource warnings, @Nullable MemberListProvider memberLists) {
 		this.cluster = cluster;
 		this.memory = memory;
 		this.executors = executors;
@@ -75,6 +77,7 @@ public final class HazelcastEngineFactory implements HubEngineFactory, AutoClose
 		this.propagation = propagation;
 		this.store = store;
 		this.warnings = warnings;
+		this.memberLists = memberLists;
 	}
 
 	@Override
@@ -88,6 +91,8 @@ public final class HazelcastEngineFactory implements HubEngineFactory, AutoClose
 						.formatted(property),
 					"Use 'pubsub' or 'gossip' on all nodes, or make this a member that holds data.", null);
 		}
+		HubEngineStore store = strategies.partitionTolerance().usesMemberList() ? storeWithMemberList(settings.hubId())
+				: this.store;
 		HazelcastClusterPorts ports = this.cluster.open(settings.hubId());
 		this.open.add(ports);
 		SendableArguments.check(settings.hubId(), settings.processes(), ports.codec());
@@ -98,10 +103,26 @@ public final class HazelcastEngineFactory implements HubEngineFactory, AutoClose
 						ports.codec(), this.scheduler, this.executors.workers(settings.hubId()),
 						this.executors.background(), this.executors.loopThreads(), random, this.load,
 						this.monitors.create(settings.hubId()), this.observations, this.propagation,
-						this.executors.continuations(settings.hubId()), this.store, this.memory),
+						this.executors.continuations(settings.hubId()), store, this.memory),
 				types);
 		engine.setMemberWarnings(this.warnings);
 		return engine;
+	}
+
+	private HubEngineStore storeWithMemberList(String hub) {
+		if (this.store == null || this.memberLists == null) {
+			String property = "processhub.hubs." + hub + ".partition-tolerance.strategy";
+			throw new InvalidHubPropertyException(property,
+					("The strategy 'store-quorum' of the hub '%s' keeps its member list in the database, but the "
+							+ "application does not use the JDBC store.")
+						.formatted(hub),
+					("Set 'processhub.store.type' to 'jdbc', add spring-boot-starter-jdbc and spring-boot-starter-jackson, "
+							+ "and define no ProcessStore bean. Alternatively, set '%s' to another strategy.")
+						.formatted(property),
+					null);
+		}
+		return new HubEngineStore(this.store.store(), this.store.executor(), this.store.messages(), this.store.tasks(),
+				this.store.faults(), this.memberLists.memberLists(hub));
 	}
 
 	@Override

@@ -8,10 +8,11 @@ package io.processhub.autoconfigure.store;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-
 import javax.sql.DataSource;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -37,6 +38,8 @@ import org.springframework.util.StringUtils;
 import io.processhub.autoconfigure.ApplicationName;
 import io.processhub.autoconfigure.ProcessHubProperties;
 import io.processhub.autoconfigure.StoreProperties;
+import io.processhub.cluster.ClusterSettings;
+import io.processhub.cluster.NodeTable;
 import io.processhub.logging.StartupWatchdog;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StoreCodec;
@@ -115,6 +118,29 @@ public final class ProcessStoreAutoConfiguration {
 						storedHubs);
 				return created;
 			});
+		}
+
+		/**
+		 * The store comes first because it checks which application owns the tables.
+		 */
+		@Bean
+		@DependsOn("processHubStore")
+		ClusterTables processHubClusterTables(DataSource dataSource, ProcessHubProperties properties,
+				Environment environment) {
+			String cluster = Objects.requireNonNullElse(properties.cluster().name(), ClusterSettings.DEFAULT_NAME)
+				.strip();
+			boolean generatedForTest = cluster.equals(environment.getProperty("io.processhub.test.cluster-name"));
+			return new ClusterTables(dataSource, properties.store().jdbc(), cluster, generatedForTest);
+		}
+
+		/**
+		 * Return {@code null} with any other discovery. Ahead-of-time processing would
+		 * evaluate a condition on the property at build time.
+		 */
+		@Bean
+		@ConditionalOnMissingBean
+		@Nullable NodeTable processHubNodeTable(ClusterTables tables, ProcessHubProperties properties) {
+			return (properties.cluster().discovery() == ClusterSettings.Discovery.JDBC) ? tables.openNodeTable() : null;
 		}
 
 	}

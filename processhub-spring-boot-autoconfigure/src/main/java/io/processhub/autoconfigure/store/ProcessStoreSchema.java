@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,8 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	 * Matches the default table prefix in a schema script. Group 1 captures the rest of a
 	 * table name, and is absent if the prefix belongs to an index name.
 	 */
-	private static final Pattern NAMES = Pattern.compile(DEFAULT_PREFIX + "(PROCESS\\b|MESSAGE\\b)?");
+	private static final Pattern NAMES = Pattern
+		.compile(DEFAULT_PREFIX + "(PROCESS\\b|MESSAGE\\b|NODE\\b|MEMBER_LIST\\b)?");
 
 	private static final String MESSAGES = "classpath:io/processhub/store/jdbc/messages-@@platform@@.sql";
 
@@ -51,22 +51,25 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 
 	/**
 	 * Whether an error in a schema script causes an exception. The first run ignores
-	 * errors, because several nodes may create the tables concurrently. If the process
-	 * table is then missing, {@link #diagnoseFailure()} sets this flag and runs the
-	 * scripts again.
+	 * errors, because several nodes may create the tables concurrently. If a table is
+	 * then missing, {@link #diagnoseFailure()} sets this flag and runs the scripts again.
 	 */
 	private boolean strict;
 
 	ProcessStoreSchema(DataSource dataSource, StoreProperties.Jdbc properties) {
-		super(dataSource, settings(dataSource, properties));
+		this(dataSource, properties, List.of(resolve(dataSource, properties, properties.schema()),
+				"optional:" + messagesScript(dataSource, properties)));
+	}
+
+	ProcessStoreSchema(DataSource dataSource, StoreProperties.Jdbc properties, List<String> scripts) {
+		super(dataSource, settings(properties, scripts));
 		this.tablePrefix = properties.tablePrefix();
 	}
 
-	private static DatabaseInitializationSettings settings(DataSource dataSource, StoreProperties.Jdbc properties) {
+	private static DatabaseInitializationSettings settings(StoreProperties.Jdbc properties, List<String> scripts) {
 		DatabaseInitializationSettings settings = new DatabaseInitializationSettings();
 		settings.setMode(DatabaseInitializationMode.valueOf(properties.initializeSchema().name()));
-		settings.setSchemaLocations(List.of(resolve(dataSource, properties, properties.schema()),
-				"optional:" + messagesScript(dataSource, properties)));
+		settings.setSchemaLocations(scripts);
 		return settings;
 	}
 
@@ -86,7 +89,7 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 		}
 	}
 
-	private static String resolve(DataSource dataSource, StoreProperties.Jdbc properties, String location) {
+	static String resolve(DataSource dataSource, StoreProperties.Jdbc properties, String location) {
 		PlatformPlaceholderDatabaseDriverResolver resolver = new PlatformPlaceholderDatabaseDriverResolver();
 		if (isMariadb(dataSource)) {
 			resolver = resolver.withDriverPlatform(DatabaseDriver.MYSQL, DatabaseDriver.MARIADB.getId());

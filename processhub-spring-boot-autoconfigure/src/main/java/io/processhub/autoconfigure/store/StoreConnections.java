@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariConfig;
@@ -53,7 +52,7 @@ final class StoreConnections implements Closeable {
 	 */
 	private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(2);
 
-	private static final boolean HIKARI = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
+	static final boolean HIKARI = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
 			StoreConnections.class.getClassLoader());
 
 	private final DataSource dataSource;
@@ -128,15 +127,24 @@ final class StoreConnections implements Closeable {
 	 * Creates the store's pool as a copy of the application's Hikari pool. This is a
 	 * separate class so that it is loaded only if HikariCP is on the classpath.
 	 */
-	private static final class HikariPools {
+	static final class HikariPools {
 
 		private HikariPools() {
 		}
 
-		static @Nullable HikariDataSource copyOf(DataSource application, Duration networkTimeout) {
+		/**
+		 * Return the pool of the primary database, or {@code null} if that is not a plain
+		 * {@code HikariDataSource}.
+		 */
+		static @Nullable HikariDataSource find(DataSource application) {
 			HikariDataSource current = PrimaryDataSource.inReadWriteTransaction(
 					() -> DataSourceUnwrapper.unwrap(application, HikariConfigMXBean.class, HikariDataSource.class));
-			if (current == null || current.getClass() != HikariDataSource.class) {
+			return (current != null && current.getClass() == HikariDataSource.class) ? current : null;
+		}
+
+		static @Nullable HikariDataSource copyOf(DataSource application, Duration networkTimeout) {
+			HikariDataSource current = find(application);
+			if (current == null) {
 				return null;
 			}
 			HikariConfig config = new HikariConfig();

@@ -16,7 +16,7 @@ public final class StrategyNames {
 
 	private static final Set<String> BUILT_IN = Set.of("consistent-hashing", "sticky", "guided", "load-balanced",
 			"singularity", "replication", "cold-swap", "hot-swap", "pubsub", "gossip", "replicated-map", "divergence",
-			"static-quorum", "dynamic-quorum", "majority-quorum");
+			"static-quorum", "dynamic-quorum", "majority-quorum", "store-quorum");
 
 	private StrategyNames() {
 	}

@@ -1,0 +1,212 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure.store;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.jdbc.DatabaseDriver;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.init.ScriptException;
+
+import io.processhub.autoconfigure.StoreProperties;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.autoconfigure.hazelcast.MemberListProvider;
+import io.processhub.cluster.MemberListStore;
+import io.processhub.cluster.NodeTable;
+import io.processhub.context.HubConfigurationException;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.StartupWatchdog;
+
+/**
+ * Creates, checks and opens the node table and the table of member lists, each only when
+ * it is requested. Both are in the schema of the process table and have its prefix, so
+ * {@link TableOwner} keeps other applications out of them too.
+ */
+final class ClusterTables implements MemberListProvider, AutoCloseable {
+
+	private static final String SCRIPT = "classpath:io/processhub/store/jdbc/cluster-@@platform@@.sql";
+
+	private static final String INITIALIZE = "processhub.store.jdbc.initialize-schema";
+
+	private static final int KEY_LENGTH = 255;
+
+	private final DataSource dataSource;
+
+	private final JdbcTemplate jdbc;
+
+	private final StoreProperties.Jdbc properties;
+
+	private final String cluster;
+
+	private final boolean temporary;
+
+	private final List<DedicatedConnection> connections = new CopyOnWriteArrayList<>();
+
+	private volatile @Nullable JdbcMemberListStore memberLists;
+
+	/**
+	 * Create an instance for one cluster.
+	 * @param temporary whether the cluster ends with this node, and its name is never
+	 * used again
+	 */
+	ClusterTables(DataSource application, StoreProperties.Jdbc properties, String cluster, boolean temporary) {
+		this.dataSource = PrimaryDataSource.of(application);
+		this.jdbc = new JdbcTemplate(this.dataSource);
+		this.properties = properties;
+		this.cluster = cluster;
+		this.temporary = temporary;
+	}
+
+	NodeTable openNodeTable() {
+		return open("NODE", JdbcNodeTable.COLUMNS, "'processhub.cluster.discovery: jdbc'",
+				(connection, table, clock) -> new JdbcNodeTable(connection, table, clock, this.cluster, url()));
+	}
+
+	private @Nullable String url() {
+		return this.jdbc.execute((Connection connection) -> connection.getMetaData().getURL());
+	}
+
+	@Override
+	public MemberListStore memberLists(String hub) {
+		checkLength("processhub.hubs", hub);
+		JdbcMemberListStore lists = this.memberLists;
+		if (lists == null) {
+			lists = open("MEMBER_LIST", JdbcMemberListStore.COLUMNS, "the strategy 'store-quorum'",
+					(connection, table, clock) -> new JdbcMemberListStore(connection, table, clock, this.cluster));
+			this.memberLists = lists;
+		}
+		return lists;
+	}
+
+	private <T> T open(String name, String columns, String feature, TableFactory<T> factory) {
+		checkLength("processhub.cluster.name", this.cluster);
+		return StartupWatchdog.call("the database, to check the table for " + feature, () -> {
+			DatabaseClock clock = clock(feature);
+			String table = QualifiedPrefix.of(this.jdbc, this.properties.tablePrefix()) + name;
+			createIfMissing(table, columns, feature);
+			checkPrivileges(table, feature);
+			return factory.create(connect(table, name), table, clock);
+		});
+	}
+
+	private static void checkLength(String property, String name) {
+		if (name.length() > KEY_LENGTH) {
+			throw new InvalidHubPropertyException(property, name,
+					"Use %d characters at most, because the name is a key in the database.".formatted(KEY_LENGTH));
+		}
+	}
+
+	private DatabaseClock clock(String feature) {
+		String product = this.jdbc
+			.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName());
+		DatabaseClock clock = DatabaseClock.of(DatabaseDriver.fromProductName(product));
+		if (clock == null) {
+			throw new HubConfigurationException("",
+					"The database is %s, which %s does not support.".formatted(product, feature),
+					"Use PostgreSQL, MariaDB, MySQL or H2, or choose another discovery and another quorum strategy.");
+		}
+		return clock;
+	}
+
+	private void createIfMissing(String table, String columns, String feature) {
+		String query = "SELECT " + columns + " FROM " + table;
+		if (probe(query) == null) {
+			return;
+		}
+		String script = ProcessStoreSchema.resolve(this.dataSource, this.properties, SCRIPT);
+		ProcessStoreSchema schema = new ProcessStoreSchema(this.dataSource, this.properties,
+				List.of("optional:" + script));
+		schema.initializeDatabase();
+		ScriptException failure = (probe(query) != null) ? schema.diagnoseFailure() : null;
+		DataAccessException error = probe(query);
+		if (error == null) {
+			return;
+		}
+		String remedy = "create the table with the script %s, for example in Flyway or Liquibase. If the table exists, %s"
+			.formatted(script, grant(table));
+		Exception cause = (failure != null) ? failure : error;
+		throw new InvalidHubPropertyException(INITIALIZE,
+				"The table %s, which %s needs, %s: %s".formatted(table, feature,
+						(failure != null) ? "can neither be read nor created" : "is missing or cannot be read",
+						ErrorText.rootMessage(cause)),
+				((failure != null) ? "Let the database user create tables, or "
+						: "Set '%s' to 'always', or ".formatted(INITIALIZE)) + remedy,
+				cause);
+	}
+
+	private void checkPrivileges(String table, String feature) {
+		for (String statement : List.of("INSERT INTO %1$s SELECT * FROM %1$s", "UPDATE %s SET HEARTBEAT_AT = 0",
+				"DELETE FROM %s")) {
+			DataAccessException error = probe(statement.formatted(table));
+			if (error != null) {
+				throw new HubConfigurationException("",
+						"The table %s, which %s needs, cannot be changed: %s".formatted(table, feature,
+								ErrorText.rootMessage(error)),
+						"Connect to the primary database, and " + grant(table), error);
+			}
+		}
+	}
+
+	private static String grant(String table) {
+		return "grant SELECT, INSERT, UPDATE and DELETE on %s to the database user.".formatted(table);
+	}
+
+	/**
+	 * Run a statement on no rows.
+	 * @return the error if the database has rejected the statement, otherwise
+	 * {@code null}
+	 */
+	private @Nullable DataAccessException probe(String statement) {
+		try {
+			this.jdbc.execute(statement + " WHERE 1 = 0");
+			return null;
+		}
+		catch (DataAccessException ex) {
+			JdbcStores.checkReachable(this.dataSource);
+			return ex;
+		}
+	}
+
+	private DedicatedConnection connect(String table, String name) {
+		DedicatedConnection connection = new DedicatedConnection(new PrimaryConnector(this.dataSource, table),
+				"processhub-table-" + name.toLowerCase(Locale.ROOT).replace('_', '-'));
+		this.connections.add(connection);
+		try {
+			connection.connect();
+			return connection;
+		}
+		catch (DataAccessException ex) {
+			throw new InvalidHubPropertyException("spring.datasource.url",
+					"The connection for the table %s cannot be opened: %s".formatted(table, ErrorText.rootMessage(ex)),
+					"Allow two more connections for each node. If a login takes several seconds, set 'connectTimeout' "
+							+ "and 'socketTimeout' in the JDBC URL.",
+					ex);
+		}
+	}
+
+	@Override
+	public void close() {
+		JdbcMemberListStore lists = this.memberLists;
+		if (this.temporary && lists != null) {
+			lists.deleteAll();
+		}
+		this.connections.forEach(DedicatedConnection::close);
+	}
+
+	private interface TableFactory<T> {
+
+		T create(DedicatedConnection connection, String table, DatabaseClock clock);
+
+	}
+
+}
