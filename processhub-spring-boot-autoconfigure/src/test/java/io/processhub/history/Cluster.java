@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -39,6 +41,8 @@ final class Cluster implements AutoCloseable {
 	private final DatabaseServer database;
 
 	private final SharedClasses current;
+
+	private final AtomicInteger starts = new AtomicInteger();
 
 	private final List<Node> nodes = new ArrayList<>();
 
@@ -74,24 +78,33 @@ final class Cluster implements AutoCloseable {
 		return Files.createDirectories(this.directory.resolve("work").resolve(name));
 	}
 
-	private List<String> command(SharedClasses classes, int number) throws IOException {
-		String name = Fault.nameOf(number);
+	private Supplier<List<String>> command(SharedClasses classes, int number) throws IOException {
+		List<String> options = List.of("-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData",
+				"-Djava.io.tmpdir=" + workDirectory(Fault.nameOf(number)));
+		return () -> this.network.on(number,
+				classes.command(options,
+						Commands.concat(setupArguments(number), "--processhub.cluster.name=history",
+								"--processhub.cluster.port=" + Network.CLUSTER_PORT,
+								"--processhub.cluster.direct-port=" + Network.MESSAGE_PORT,
+								"--processhub.cluster.port-auto-increment=false",
+								"--processhub.cluster.backup-count=" + this.settings.backupCount(),
+								"--processhub.cluster.failure-detection.preset=balanced",
+								"--spring.datasource.url=" + this.database.url(), "--logging.level.io.processhub=info",
+								"--logging.level.com.hazelcast.internal.cluster=info")));
+	}
+
+	private List<String> setupArguments(int number) {
+		String name = "--processhub.node-name=" + Fault.nameOf(number);
+		if (this.settings.setup() == Setup.DATABASE) {
+			return List.of(name + "-" + this.starts.incrementAndGet(), "--processhub.cluster.discovery=jdbc");
+		}
 		String members = IntStream.rangeClosed(1, this.settings.nodes())
 			.mapToObj(Network::address)
 			.collect(Collectors.joining(","));
 		String quorum = "--processhub.hubs.default.partition-tolerance.";
-		return this.network.on(number, classes.command(
-				List.of("-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData", "-Djava.io.tmpdir=" + workDirectory(name)),
-				List.of("--processhub.node-name=" + name, "--processhub.cluster.name=history",
-						"--processhub.cluster.interface=" + Network.address(number),
-						"--processhub.cluster.members=" + members, "--processhub.cluster.port=" + Network.CLUSTER_PORT,
-						"--processhub.cluster.direct-port=" + Network.MESSAGE_PORT,
-						"--processhub.cluster.port-auto-increment=false",
-						"--processhub.cluster.backup-count=" + this.settings.backupCount(),
-						"--processhub.cluster.failure-detection.preset=balanced", quorum + "strategy=static-quorum",
-						quorum + "quorum-size=" + (this.settings.nodes() / 2 + 1), quorum + "startup-confirm=true",
-						"--spring.datasource.url=" + this.database.url(), "--logging.level.io.processhub=info",
-						"--logging.level.com.hazelcast.internal.cluster=info")));
+		return List.of(name, "--processhub.cluster.interface=" + Network.address(number),
+				"--processhub.cluster.members=" + members, quorum + "strategy=static-quorum",
+				quorum + "quorum-size=" + (this.settings.nodes() / 2 + 1), quorum + "startup-confirm=true");
 	}
 
 	List<Node> nodes() {
@@ -105,6 +118,14 @@ final class Cluster implements AutoCloseable {
 			}
 			else {
 				this.network.unblock(fault.blocks());
+			}
+		}
+		else if (step.fault().type() == FaultType.DATABASE_CRASH) {
+			if (step.starts()) {
+				this.database.kill();
+			}
+			else {
+				this.database.restart();
 			}
 		}
 		else if (step.fault() instanceof NodeFault fault) {

@@ -38,7 +38,7 @@ sealed interface Fault {
 	}
 
 	/**
-	 * A JVM is paused, or ends and is started again.
+	 * A JVM is paused, or a JVM or the database server ends and is started again.
 	 */
 	record NodeFault(FaultType type, int node) implements Fault {
 

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -27,6 +29,10 @@ import io.processhub.history.Fault.Traffic;
  * At most {@code backup-count} different nodes are killed or restarted in a round,
  * because backups cannot be restored while the network is faulty. For the same reason a
  * graceful restart counts: the node may have no other node to hand over to.
+ * <p>
+ * With {@code store-quorum}, a node that is left alone may continue with the only copy of
+ * a state. A node therefore loses its memory only if no fault of the round has separated
+ * it from a node that keeps its memory.
  */
 final class FaultSchedule {
 
@@ -42,9 +48,14 @@ final class FaultSchedule {
 
 	private final Map<Integer, Integer> faultyUntil = new HashMap<>();
 
+	private final Setup setup;
+
+	private final Set<Integer> separated = new HashSet<>();
+
 	private final List<Step> steps = new ArrayList<>();
 
-	private FaultSchedule(Random random, int nodes, int backupCount, int seconds) {
+	private FaultSchedule(Random random, int nodes, int backupCount, Setup setup, int seconds) {
+		this.setup = setup;
 		this.random = random;
 		this.seconds = seconds;
 		this.nodes = IntStream.rangeClosed(1, nodes).boxed().toList();
@@ -59,7 +70,16 @@ final class FaultSchedule {
 	 * @return the steps in the order of their time
 	 */
 	static List<Step> draw(Random random, HistorySettings settings, int seconds) {
-		FaultSchedule schedule = new FaultSchedule(random, settings.nodes(), settings.backupCount(), seconds);
+		FaultSchedule schedule = new FaultSchedule(random, settings.nodes(), settings.backupCount(), settings.setup(),
+				seconds);
+		List<FaultType> ends = settings.faults()
+			.stream()
+			.filter(Set.of(FaultType.KILL, FaultType.RESTART)::contains)
+			.toList();
+		// Later in the round, most nodes have been separated and must keep their memory
+		if (settings.setup() == Setup.DATABASE && !ends.isEmpty() && random.nextInt(3) == 0) {
+			schedule.add(ends.get(random.nextInt(ends.size())), 2);
+		}
 		for (int second = 3; second + SHORTEST_FAULT <= seconds; second += random.nextInt(2, 22)) {
 			schedule.add(settings.faults().get(random.nextInt(settings.faults().size())), second);
 		}
@@ -71,6 +91,11 @@ final class FaultSchedule {
 		List<Integer> one = all.subList(0, 1);
 		List<Integer> others = all.subList(1, all.size());
 		int half = all.size() / 2;
+		this.separated.addAll(switch (type) {
+			case ISOLATE, REJECT, CLUSTER_PORT -> one;
+			case SPLIT, SHATTER, BRIDGE, ONE_WAY -> all;
+			default -> List.<Integer>of();
+		});
 		switch (type) {
 			case ISOLATE -> addLinks(type, start, links(one, others, Traffic.DROP_ALL));
 			case SPLIT ->
@@ -88,9 +113,17 @@ final class FaultSchedule {
 			case CLUSTER_PORT -> addLinks(type, start, links(one, others, Traffic.DROP_CLUSTER_PORT));
 			case MESSAGE_PORT -> addLinks(type, start, links(one, others, Traffic.DROP_MESSAGE_PORT));
 			case DATABASE_CUT -> addLinks(type, start, links(one, List.of(Fault.DATABASE_HOST), Traffic.DROP_ALL));
+			case DATABASE_OUTAGE -> addLinks(type, start, links(all, List.of(Fault.DATABASE_HOST), Traffic.DROP_ALL));
+			case DATABASE_CRASH -> addNodeFault(type, start, List.of(Fault.DATABASE_HOST));
 			case PAUSE -> addNodeFault(type, start, all);
-			case KILL, RESTART -> addNodeFault(type, start, all.stream().filter(this.mayLoseMemory::contains).toList());
+			case KILL, RESTART -> addNodeFault(type, start, all.stream().filter(this::mayEnd).toList());
 		}
+	}
+
+	private boolean mayEnd(int node) {
+		boolean hasBackup = !this.separated.contains(node) && this.nodes.stream()
+			.anyMatch((other) -> !this.separated.contains(other) && !this.mayLoseMemory.contains(other));
+		return this.mayLoseMemory.contains(node) && (this.setup == Setup.MEMBERS || hasBackup);
 	}
 
 	/**
@@ -107,7 +140,10 @@ final class FaultSchedule {
 	}
 
 	private void addBlocks(FaultType type, int start, List<Block> blocks) {
-		add(new NetworkFault(type, blocks), start, drawEnd(start));
+		// Two nodes have no bridge
+		if (!blocks.isEmpty()) {
+			add(new NetworkFault(type, blocks), start, drawEnd(start));
+		}
 	}
 
 	private void addNodeFault(FaultType type, int start, List<Integer> candidates) {
@@ -117,6 +153,9 @@ final class FaultSchedule {
 			.ifPresent((node) -> {
 				int end = drawEnd(start);
 				this.faultyUntil.put(node, end);
+				if (type == FaultType.PAUSE) {
+					this.separated.add(node);
+				}
 				add(new NodeFault(type, node), start, end);
 			});
 	}

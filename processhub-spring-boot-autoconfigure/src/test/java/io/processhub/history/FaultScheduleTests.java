@@ -6,6 +6,7 @@
 package io.processhub.history;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -44,7 +45,8 @@ class FaultScheduleTests {
 				assertThat(
 						active.stream().filter(NodeFault.class::isInstance).map((fault) -> ((NodeFault) fault).node()))
 					.doesNotHaveDuplicates();
-				if (step.fault() instanceof NodeFault fault && fault.type() != FaultType.PAUSE) {
+				if (step.fault() instanceof NodeFault fault && fault.type() != FaultType.PAUSE
+						&& fault.node() != Fault.DATABASE_HOST) {
 					restarted.add(fault.node());
 				}
 			}
@@ -69,12 +71,34 @@ class FaultScheduleTests {
 				}
 			}
 		}
-		assertThat(pairs).hasSize(FaultType.values().length * FaultType.values().length);
+		// There is only one database server
+		assertThat(pairs).doesNotContain(List.of(FaultType.DATABASE_CRASH, FaultType.DATABASE_CRASH))
+			.hasSize(FaultType.values().length * FaultType.values().length - 1);
+	}
+
+	@Test
+	void oneOfTwoNodesEndsOnlyBeforeEitherMayHaveContinuedAlone() {
+		HistorySettings settings = new HistorySettings(0, SECONDS, 2, 1, Setup.DATABASE.defaultFaults(), "",
+				Setup.DATABASE);
+		Set<FaultType> keepTogether = Set.of(FaultType.DATABASE_CUT, FaultType.DATABASE_OUTAGE,
+				FaultType.DATABASE_CRASH, FaultType.MESSAGE_PORT, FaultType.KILL, FaultType.RESTART);
+		Set<FaultType> drawn = new HashSet<>();
+		for (int seed = 0; seed < 200; seed++) {
+			List<FaultType> types = FaultSchedule.draw(new Random(seed), settings, SECONDS)
+				.stream()
+				.filter(Step::starts)
+				.map((step) -> step.fault().type())
+				.toList();
+			assertThat(types.stream().dropWhile(keepTogether::contains)).doesNotContain(FaultType.KILL,
+					FaultType.RESTART);
+			drawn.addAll(types);
+		}
+		assertThat(drawn).isEqualTo(EnumSet.complementOf(EnumSet.of(FaultType.BRIDGE)));
 	}
 
 	private static List<Step> draw(long seed, int nodes, int backupCount) {
 		HistorySettings settings = new HistorySettings(seed, SECONDS, nodes, backupCount, List.of(FaultType.values()),
-				"");
+				"", Setup.MEMBERS);
 		return FaultSchedule.draw(new Random(seed), settings, SECONDS);
 	}
 

@@ -56,6 +56,16 @@ enum FaultType {
 	DATABASE_CUT,
 
 	/**
+	 * No node reaches the database.
+	 */
+	DATABASE_OUTAGE,
+
+	/**
+	 * The database server ends with SIGKILL.
+	 */
+	DATABASE_CRASH,
+
+	/**
 	 * A JVM is suspended with SIGSTOP.
 	 */
 	PAUSE,

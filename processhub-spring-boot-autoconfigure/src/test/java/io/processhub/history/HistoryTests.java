@@ -22,8 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that acknowledged changes of {@code CLUSTER} and {@code STORE} processes survive
- * any combination of {@linkplain FaultType faults}, on real JVMs with a static quorum,
- * real packet filters and PostgreSQL.
+ * any combination of {@linkplain FaultType faults}, on real JVMs with either
+ * {@link Setup}, real packet filters and PostgreSQL.
  * <p>
  * Clients on every node append to lists and read them, set reminders, and transfer with
  * durable messages. The lists must be {@linkplain ListHistory linearizable}, and each

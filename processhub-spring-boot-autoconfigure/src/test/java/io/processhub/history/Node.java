@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,9 +26,9 @@ import io.processhub.history.Violation.Kind;
 import io.processhub.kill.NodeJvm;
 
 /**
- * A node of the cluster, which keeps its name and address across its JVMs. Changes of its
- * lifecycle are applied in the background and in order, so that a slow shutdown does not
- * delay the faults of other nodes.
+ * A node of the cluster, which keeps its address and its log across its JVMs. Changes of
+ * its lifecycle are applied in the background and in order, so that a slow shutdown does
+ * not delay the faults of other nodes.
  */
 final class Node {
 
@@ -47,11 +48,11 @@ final class Node {
 
 	private final List<Violation> violations = new CopyOnWriteArrayList<>();
 
-	private volatile List<String> command;
+	private volatile Supplier<List<String>> command;
 
 	private volatile @Nullable NodeJvm jvm;
 
-	Node(String name, List<String> command, Path log, Journal journal) {
+	Node(String name, Supplier<List<String>> command, Path log, Journal journal) {
 		this.name = name;
 		this.command = command;
 		this.log = log;
@@ -61,7 +62,7 @@ final class Node {
 	/**
 	 * Set the command for the next start.
 	 */
-	void use(List<String> command) {
+	void use(Supplier<List<String>> command) {
 		this.command = command;
 	}
 
@@ -70,7 +71,7 @@ final class Node {
 	}
 
 	private void launch() {
-		NodeJvm started = new NodeJvm(this.command, this.log);
+		NodeJvm started = new NodeJvm(this.command.get(), this.log);
 		this.jvm = started;
 		// A start may fail during a fault, and a platform would then try again
 		started.ready().whenComplete((ready, failure) -> change(() -> {
