@@ -117,7 +117,9 @@ public interface ClusterOperations {
 	/**
 	 * Accept the current members as the whole cluster, so that lost nodes no longer count
 	 * when the quorum is calculated. Use this only when those nodes are permanently gone:
-	 * during a network partition, it allows both sides to run.
+	 * during a network partition, it allows both sides to run. With {@code store-quorum},
+	 * the database decides which side runs, and the reset fails on a node without a
+	 * quorum.
 	 * <p>
 	 * A process with {@code durable = CLUSTER} waits while its newest state is on
 	 * unreachable nodes. After the reset, such a process continues with the newest state

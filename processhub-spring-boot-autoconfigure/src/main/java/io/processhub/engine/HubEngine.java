@@ -323,6 +323,9 @@ public final class HubEngine {
 
 	public CompletableFuture<Void> resetQuorum() {
 		HubParts hub = hub();
+		if (hub.memberList != null && hub.nodes.memberList().listed().isInEffect()) {
+			return result(hub, hub.memberList.resetQuorum());
+		}
 		return result(hub, hub.nodes.resetQuorum().handle((told, failure) -> null));
 	}
 

@@ -9,6 +9,8 @@ import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 import io.processhub.cluster.MemberListStore;
 import io.processhub.logging.ErrorText;
 import io.processhub.store.MessagePolicy;
@@ -60,6 +62,13 @@ public record HubEngineStore(ProcessStore store, Executor executor, @Nullable Me
 		catch (UnsupportedOperationException ex) {
 			return ErrorText.message(ex);
 		}
+	}
+
+	static MemberListStore requireMemberLists(@Nullable HubEngineStore store) {
+		MemberListStore lists = (store != null) ? store.memberLists() : null;
+		Assert.state(lists != null,
+				"The strategy 'store-quorum' needs a database: set 'processhub.store.type' to 'jdbc'");
+		return lists;
 	}
 
 }

@@ -66,6 +66,9 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		this.hub.events.clusterChanged(after);
 		this.hub.recovery.clusterChanged(after);
 		this.hub.quorum.clusterChanged(before, after);
+		if (this.hub.memberList != null) {
+			this.hub.memberList.clusterChanged(before, after);
+		}
 		this.hub.replicated.clusterChanged(before, after);
 		this.hub.router.membersChanged(this.hub.ports.membership().members());
 		this.hub.reconciler.clusterChanged(before, after);

@@ -131,6 +131,7 @@ import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.ReconcileTrigger;
+import io.processhub.engine.view.MemberListUpdater;
 import io.processhub.engine.view.NodeTraits;
 import io.processhub.engine.view.Nodes;
 import io.processhub.engine.view.SharedSettings;
@@ -179,6 +180,8 @@ final class HubParts {
 	final Requests requests;
 
 	final Nodes nodes;
+
+	final @Nullable MemberListUpdater memberList;
 
 	final ProcessSupervisor supervisor;
 
@@ -345,6 +348,8 @@ final class HubParts {
 					.with(types.values(), strategies.partitionTolerance().demandsQuorum()),
 				strategies.distribution(), strategies.redundancy(), strategies.partitionTolerance(), this.requests,
 				listener);
+		this.memberList = strategies.partitionTolerance().usesMemberList() ? new MemberListUpdater(this.context,
+				this.nodes, this.requests, HubEngineStore.requireMemberLists(ports.store())) : null;
 		Observer observer = new Observer(this.context, this.registry, ports.observations());
 		Fence fence = new Fence(this.supervisor, this.trigger, ports.monitor());
 		this.replicated = new ReplicatedStates(this.context, this.registry, this.directory, this.nodes, this.requests,

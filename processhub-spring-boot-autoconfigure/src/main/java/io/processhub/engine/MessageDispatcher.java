@@ -161,6 +161,12 @@ final class MessageDispatcher implements MessageReceiver {
 					reply(member, frame, CompletableFuture.completedStage(self::writeTo));
 				}
 			}
+			case ROLL_CALL -> {
+				if (this.hub.memberList != null) {
+					this.hub.requests.reply(member, frame.correlation(),
+							this.hub.memberList.rollCallReceived(frame.body()));
+				}
+			}
 			case START -> {
 				if (isFirst(member, frame)) {
 					reply(member, frame, this.hub.starter.requested(frame.body())

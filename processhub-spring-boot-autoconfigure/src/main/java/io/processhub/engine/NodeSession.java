@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
@@ -27,6 +28,7 @@ import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.move.ShutdownDeadline;
 import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.view.MemberListUpdater;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.strategy.HubView;
@@ -144,7 +146,8 @@ final class NodeSession {
 		}
 		return this.hub.nodes.announce()
 			.thenRun(this.hub.nodes::requireSupportedReleases)
-			.thenCompose((announced) -> this.startup.require("the directory of its processes to load from the cluster",
+			.thenCompose((announced) -> withMemberList(MemberListUpdater::start))
+			.thenCompose((decided) -> this.startup.require("the directory of its processes to load from the cluster",
 					withRetries(this.hub.synchronizer::load, STARTUP_RETRIES)))
 			.thenCompose((loaded) -> this.startup.require("its stored processes to be restored from the database",
 					withRetries(() -> this.hub.lost.restore(!this.hub.nodes.cluster().view().targets().isEmpty()),
@@ -189,6 +192,10 @@ final class NodeSession {
 			})
 			.thenAccept((started) -> logger
 				.debug("Hub '%s' runs on %s".formatted(this.hub.context.hubId(), this.hub.context.node())));
+	}
+
+	private CompletionStage<Boolean> withMemberList(Function<MemberListUpdater, CompletionStage<Boolean>> step) {
+		return (this.hub.memberList != null) ? step.apply(this.hub.memberList) : CompletableFuture.completedStage(true);
 	}
 
 	private void purgeTombstones() {
@@ -345,7 +352,8 @@ final class NodeSession {
 			.thenCompose((stopped) -> flushMessages())
 			.thenCompose((stored) -> flush(SAFETY_TIMEOUT))
 			.thenCompose((flushed) -> this.hub.replicated.handOff(this.hub.context.now() + SAFETY_TIMEOUT.toNanos()))
-			.thenCompose((handedOff) -> this.hub.nodes.changeStatus(Status.DOWN))
+			.thenCompose((handedOff) -> withMemberList(MemberListUpdater::leave))
+			.thenCompose((unlisted) -> this.hub.nodes.changeStatus(Status.DOWN))
 			.<Void>thenApply((told) -> null)
 			.whenComplete((left, failure) -> {
 				close();
@@ -414,6 +422,9 @@ final class NodeSession {
 		this.rebalancing.close();
 		if (this.hub.durable != null) {
 			this.hub.durable.close();
+		}
+		if (this.hub.memberList != null) {
+			this.hub.memberList.close();
 		}
 		this.hub.replicated.close();
 		this.hub.inlets.close();

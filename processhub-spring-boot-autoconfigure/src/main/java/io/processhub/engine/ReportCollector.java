@@ -58,7 +58,9 @@ final class ReportCollector implements HubDiagnostics {
 
 	@Override
 	public List<String> warnings() {
-		return Stream.<WarningSource>of(this.memberWarnings, this.hub.separateClusters)
+		return Stream
+			.<WarningSource>of(this.memberWarnings, this.hub.separateClusters,
+					(this.hub.memberList != null) ? this.hub.memberList::warnings : List::of)
 			.flatMap((source) -> source.warnings().stream())
 			.toList();
 	}

@@ -87,12 +87,13 @@ final class Faults {
 
 	/**
 	 * Return whether a node may lose its memory now, and record the loss if so. D9 covers
-	 * one loss at a time. A node that leaves counts too, because it can hand nothing over
-	 * without a quorum.
+	 * one loss at a time, but not that of a node which has worked alone. A node that
+	 * leaves counts too, because it can hand nothing over without a quorum.
 	 */
-	private boolean loseMemory() {
+	private boolean loseMemory(SimulatedMember member) {
 		SimulationPlan plan = this.cluster.plan();
-		if (this.unrepaired && plan.hasQuorum() && plan.durability() == Durability.CLUSTER) {
+		if ((this.unrepaired || this.cluster.memberList().mayHaveOnlyCopy(member)) && plan.hasQuorum()
+				&& plan.durability() == Durability.CLUSTER) {
 			return false;
 		}
 		this.unrepaired = true;
@@ -117,7 +118,7 @@ final class Faults {
 			}
 			case LEAVE -> {
 				SimulatedMember member = up.isEmpty() ? null : pick(up, action);
-				if (mayGo && member != null && this.cluster.mayLose(member) && loseMemory()) {
+				if (mayGo && member != null && this.cluster.mayLose(member) && loseMemory(member)) {
 					this.cluster.note("leave of " + member.name());
 					this.cluster.leave(member);
 				}
@@ -170,7 +171,7 @@ final class Faults {
 	}
 
 	private void crash(SimulatedMember member, Action action) {
-		if (!member.isAlive() || !this.cluster.mayLose(member) || !loseMemory()) {
+		if (!member.isAlive() || !this.cluster.mayLose(member) || !loseMemory(member)) {
 			return;
 		}
 		this.cluster.note("crash of " + member.name());
@@ -178,7 +179,7 @@ final class Faults {
 		if (action.kind() == Kind.RESTART) {
 			this.world.at(Duration.ofMillis(action.length()), () -> {
 				this.cluster.note("restart of " + member.name());
-				this.cluster.join(member.name());
+				this.cluster.join(this.cluster.plan().nameAfterRestart(member.name()));
 			});
 		}
 	}
@@ -199,7 +200,7 @@ final class Faults {
 	 * node in a run may be lost permanently.
 	 */
 	private void loseFixedNode(SimulatedMember member, Action action) {
-		if (!loseMemory()) {
+		if (!loseMemory(member)) {
 			return;
 		}
 		if (action.kind() == Kind.LEAVE) {
@@ -225,7 +226,7 @@ final class Faults {
 			}
 			else if (this.cluster.members().stream().noneMatch((each) -> each.name().equals(member.name()))) {
 				this.cluster.note("restart of " + member.name());
-				this.cluster.join(member.name());
+				this.cluster.join(this.cluster.plan().nameAfterRestart(member.name()));
 			}
 		});
 	}

@@ -100,7 +100,7 @@ final class QuorumOutlook {
 	}
 
 	private boolean isShort() {
-		return lacksQuorum() || mayMissState();
+		return lacksQuorum() || mayMissState() || this.cluster.memberList().mayLackQuorum();
 	}
 
 	private boolean lacksQuorum() {
@@ -113,6 +113,10 @@ final class QuorumOutlook {
 	 * out that it has acknowledged changes together with the absent one.
 	 */
 	boolean mayMissState() {
+		if (this.cluster.plan().usesMemberList()) {
+			return this.cluster.plan().durability() == Durability.CLUSTER
+					&& this.cluster.memberList().hasLostAllNodesInSync();
+		}
 		List<SimulatedMember> up = this.cluster.upMembers();
 		return this.cluster.plan().durability() == Durability.CLUSTER
 				&& (up.size() < this.largest || !this.absent.isEmpty())

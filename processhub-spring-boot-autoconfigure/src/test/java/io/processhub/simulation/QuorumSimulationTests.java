@@ -139,7 +139,7 @@ class QuorumSimulationTests {
 		assertThat(SimulationRun.of(plan.course(1798505171), plan).failure()).isNull();
 	}
 
-	private static void assertStrictly(String name, SimulationPlan plan, int seeds) {
+	static void assertStrictly(String name, SimulationPlan plan, int seeds) {
 		Coverage coverage = SimulationCheck.assertInvariants(name, plan, seeds);
 		assertThat(List.of(Check.DURABLE, Check.RESTORED, Check.APPLIED_ONCE, Check.FRESH))
 			.allSatisfy((check) -> assertThat(coverage.percent(check)).as("%s in %s", check, coverage)

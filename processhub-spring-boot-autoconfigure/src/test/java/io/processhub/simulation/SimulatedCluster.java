@@ -57,6 +57,8 @@ final class SimulatedCluster {
 
 	private final SimulatedStore store;
 
+	private final SimulatedMemberList memberList;
+
 	private final Accounts accounts = new Accounts(this);
 
 	private final QuorumOutlook quorum = new QuorumOutlook(this);
@@ -115,6 +117,7 @@ final class SimulatedCluster {
 		this.network = new SimulatedNetwork(world);
 		this.board = new SimulatedBoard(this);
 		this.store = plan.store(world);
+		this.memberList = plan.memberList(this);
 		this.ledger = new Ledger(this);
 		this.workflows = new Workflows(this);
 		world.at(MERGE_INTERVAL_NANOS, this::mergeNowAndThen);
@@ -157,6 +160,10 @@ final class SimulatedCluster {
 
 	SimulatedStore store() {
 		return this.store;
+	}
+
+	SimulatedMemberList memberList() {
+		return this.memberList;
 	}
 
 	PayloadCodec codec() {
@@ -251,6 +258,7 @@ final class SimulatedCluster {
 		if (isUndisturbed() && !dividedSince(this.world.millis())) {
 			this.lastWhole = this.world.millis();
 		}
+		this.memberList.observe();
 		this.quorum.observe();
 		this.ledger.observe();
 	}

@@ -168,7 +168,8 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 				new HubEngineStore(cluster.store().withLocks(),
 						(task) -> later(this.random.nanosBetween(500, 20_000), task),
 						cluster.plan().hasDurableMessages() ? Accounts.POLICY : null,
-						cluster.workflows().limits().observe(executor), CommitFaults.NONE),
+						cluster.workflows().limits().observe(executor), CommitFaults.NONE,
+						cluster.memberList().storeOf(this)),
 				this.memory);
 		this.engine = cluster.plan().engine(this, ports);
 		this.template = new ProcessHubTemplate(this.engine);
@@ -425,6 +426,9 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 				this.cluster.note(this.name + " did not start: " + failure);
 			}
 		});
+		if (this.cluster.plan().usesMemberList()) {
+			this.cluster.memberList().started(this, this.template.nodes().get(0).id());
+		}
 	}
 
 	CompletionStage<Void> stop() {

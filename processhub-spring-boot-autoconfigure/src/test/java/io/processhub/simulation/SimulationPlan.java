@@ -267,6 +267,18 @@ class SimulationPlan {
 		return new SimulatedStore(world);
 	}
 
+	SimulatedMemberList memberList(SimulatedCluster cluster) {
+		return new SimulatedMemberList(cluster);
+	}
+
+	final boolean usesMemberList() {
+		return strategies().partitionTolerance().usesMemberList();
+	}
+
+	String nameAfterRestart(String name) {
+		return name;
+	}
+
 	/**
 	 * Return how many restarts an instance may have before it is given up.
 	 */

@@ -74,6 +74,9 @@ final class SimulationRun {
 		if (this.cluster.plan().hasOutages()) {
 			outages(begin + 60_000);
 		}
+		if (this.cluster.plan().usesMemberList()) {
+			this.cluster.memberList().failUntil(begin + 60_000);
+		}
 		if (this.cluster.plan().hasAccounts()) {
 			this.cluster.accounts().payUntil(begin + 60_000);
 		}

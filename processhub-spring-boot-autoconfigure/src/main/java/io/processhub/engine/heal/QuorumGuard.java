@@ -51,7 +51,7 @@ public final class QuorumGuard {
 	}
 
 	public void clusterChanged(Cluster before, Cluster after) {
-		boolean never = !after.quorum() && after.complete() && !this.stopped;
+		boolean never = !after.quorum() && after.complete() && !after.undecided() && !this.stopped;
 		if (before.quorum() != after.quorum() || never) {
 			this.context.background().execute(this::applyQuorum);
 		}
@@ -79,8 +79,10 @@ public final class QuorumGuard {
 			this.stopped = true;
 			logger
 				.error(("Hub '%s' on %s has no quorum with %d nodes: it stops its %d processes and refuses operations "
-						+ "until other nodes are back, or the quorum is reset")
-					.formatted(this.context.hubId(), this.context.node(), nodes, this.supervisor.size()));
+						+ "until other nodes are back, or %s")
+					.formatted(this.context.hubId(), this.context.node(), nodes, this.supervisor.size(),
+							this.nodes.memberList().listed().isInEffect()
+									? "it has replaced the member list in the database" : "the quorum is reset"));
 			this.supervisor.forbid();
 			this.router.refuseAll();
 		}

@@ -228,7 +228,10 @@ public final class Recovery {
 			startingOver = this.merged;
 			current = this.member;
 		}
-		CompletionStage<Boolean> back = startingOver ? reloadAfterMerge() : checkMembership();
+		CompletionStage<Boolean> back = CompletableFuture.completedStage(false);
+		if (this.nodes.memberList().isConfirmed()) {
+			back = startingOver ? reloadAfterMerge() : checkMembership();
+		}
 		return back.handle((known, failure) -> {
 			if (failure != null || !known) {
 				this.context.scheduler().schedule(this.context.delay(BACKOFF), this.rejoining::trigger);
@@ -262,6 +265,9 @@ public final class Recovery {
 		Cluster cluster = this.nodes.cluster();
 		Set<String> members = new HashSet<>(this.membership.members());
 		Predicate<HubNode> isPresent = (node) -> cluster.isHere(node) || members.contains(cluster.member(node.id()));
+		if (this.nodes.memberList().listed().isInEffect()) {
+			return this.nodes.isQuorum(presentIds(cluster, isPresent));
+		}
 		Set<HubNode> remaining = this.nodesBefore.stream().filter(isPresent).collect(Collectors.toSet());
 		// Resume if a previously absent node is back, because this node has then rejoined
 		// the cluster. Also resume if most of the former nodes are present, if the
@@ -279,13 +285,12 @@ public final class Recovery {
 	 * count too, because a node that was restarted in the meantime has a new id.
 	 */
 	private boolean isQuorum(Cluster cluster, Predicate<HubNode> isPresent) {
-		Set<String> present = cluster.view()
-			.nodes()
-			.stream()
-			.filter(isPresent)
-			.map(HubNode::id)
-			.collect(Collectors.toSet());
+		Set<String> present = presentIds(cluster, isPresent);
 		return present.size() > 1 && this.nodes.required() > 1 && this.nodes.isQuorum(present);
+	}
+
+	private static Set<String> presentIds(Cluster cluster, Predicate<HubNode> isPresent) {
+		return cluster.view().nodes().stream().filter(isPresent).map(HubNode::id).collect(Collectors.toSet());
 	}
 
 	private void resume(boolean startedOver, String as) {

@@ -194,7 +194,13 @@ public enum MessageKind {
 	 * Carries the registry digests of a joining node. The receiver restores the lost
 	 * records of the slots that differ, and replies with these slots.
 	 */
-	REPAIR;
+	REPAIR,
+
+	/**
+	 * Carries the sender's knowledge of the member list, and the reply has that of the
+	 * receiver. Sent only if all nodes have {@code store-quorum}.
+	 */
+	ROLL_CALL;
 
 	private static final MessageKind[] KINDS = values();
 

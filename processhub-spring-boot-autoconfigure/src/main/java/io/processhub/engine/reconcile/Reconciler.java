@@ -152,7 +152,7 @@ public final class Reconciler {
 		if (!this.running) {
 			return;
 		}
-		if (before.view() != after.view()) {
+		if (before.view() != after.view() || before.undecided() != after.undecided()) {
 			if (logger.isDebugEnabled()) {
 				logger.debug("Hub '%s' on %s has %d nodes, %d of them take processes: %s".formatted(
 						this.context.hubId(), this.context.node(), after.view().nodes().size(),
@@ -240,7 +240,8 @@ public final class Reconciler {
 	 * Return whether the hub is running, has a quorum, and has a current view.
 	 */
 	public boolean mayAct() {
-		return this.running && this.nodes.cluster().quorum() && !this.readiness.isRecovering();
+		Cluster cluster = this.nodes.cluster();
+		return this.running && cluster.quorum() && !cluster.undecided() && !this.readiness.isRecovering();
 	}
 
 }

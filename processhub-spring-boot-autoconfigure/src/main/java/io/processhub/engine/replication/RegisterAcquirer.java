@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -23,6 +22,7 @@ import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.ListedMembers;
 import io.processhub.engine.view.Nodes;
 import io.processhub.logging.RateLimitedLog;
 
@@ -74,9 +74,11 @@ final class RegisterAcquirer {
 		if (!this.nodes.cluster().quorum()) {
 			return CompletableFuture.failedStage(RegisterException.retry("this node has no quorum"));
 		}
+		ListedMembers listed = this.nodes.memberList().listed();
+		this.table.observeGeneration(listed.generation());
 		long term = this.table.nextTerm();
 		return this.channels.broadcast(RegisterCommand.prepare(id, term)).thenCompose((responses) -> {
-			Responders responders = responders(responses);
+			Responders responders = responders(responses, listed);
 			HolderSet newest = responses.values()
 				.stream()
 				.map((response) -> response.reply().holders())
@@ -91,7 +93,7 @@ final class RegisterAcquirer {
 		});
 	}
 
-	private Responders responders(Map<String, RegisterChannels.Response> responses) {
+	private Responders responders(Map<String, RegisterChannels.Response> responses, ListedMembers listed) {
 		Map<String, RosterReport> reports = new LinkedHashMap<>();
 		responses.forEach((node, response) -> {
 			RosterReport report = response.report();
@@ -102,14 +104,14 @@ final class RegisterAcquirer {
 				reports.put(node, report);
 			}
 		});
-		Responders responders = new Responders(reports);
+		Responders responders = new Responders(reports, listed);
 		if (responders.knowAllHolderSets(this.nodes)) {
 			return responders;
 		}
 		if (!responders.isBlocked()) {
 			throw RegisterException.retry("too few nodes have replied");
 		}
-		throw unreachable(responders.missing());
+		throw unreachable(responders.awaited());
 	}
 
 	/**
@@ -224,13 +226,11 @@ final class RegisterAcquirer {
 		return sendToAll(set, RegisterCommand.write(id, copy.withTerm(set.term())))
 			.thenCompose((written) -> this.channels.broadcast(RegisterCommand.publish(id, set)))
 			.thenApply((responses) -> {
-				Set<String> acceptors = promises.responders().countableAcceptors(responses);
 				// A quorum is not enough: every node that holds a copy of the state must
 				// also accept the new holder set. A holder that does not know the set
 				// would delete its copy as unused
 				if (!areAccepted(responses) || !responses.keySet().containsAll(holders)
-						|| !this.nodes.isQuorum(acceptors)
-						|| promises.responders().mayBeBypassed(acceptors, this.nodes)) {
+						|| !promises.responders().isPublished(set, responses, this.nodes)) {
 					throw RegisterException.retry("no quorum has accepted the holders of its state");
 				}
 				return set;
@@ -244,6 +244,10 @@ final class RegisterAcquirer {
 		return this.channels.send(set.holders(), command).thenAccept((responses) -> {
 			if (responses.size() < set.holders().size() || !areAccepted(responses)) {
 				throw RegisterException.retry("a holder of its state has not accepted a write");
+			}
+			// A new generation of members has not fenced the holders
+			if (this.nodes.memberList().mayBeReplaced()) {
+				throw RegisterException.retry("other nodes may have replaced the member list");
 			}
 		});
 	}

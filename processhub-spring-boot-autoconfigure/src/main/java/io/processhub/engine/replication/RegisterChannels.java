@@ -26,6 +26,7 @@ import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.WriteQueue;
 import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.ListedMembers;
 import io.processhub.engine.view.Nodes;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
@@ -82,7 +83,8 @@ final class RegisterChannels {
 		Round round = new Round(nodeIds.size());
 		for (String node : nodeIds) {
 			if (node.equals(this.context.node().id())) {
-				round.add(node, new Response(this.table.execute(command), this.roster.report()));
+				ListedMembers listed = this.roster.listed();
+				round.add(node, new Response(this.table.execute(command), this.roster.report(listed)));
 			}
 			else {
 				enqueue(node, new Pending(command, round));
@@ -151,7 +153,9 @@ final class RegisterChannels {
 
 	private static List<Response> read(WireReader reader, int expected) {
 		RosterReport report = reader.readBoolean() ? RosterReport.readFrom(reader) : null;
-		List<Response> responses = reader.readAll((from) -> new Response(RegisterReply.readFrom(from), report));
+		List<RegisterReply> replies = reader.readAll(RegisterReply::readFrom);
+		RosterReport stamped = (report != null) ? report.with(ListStamp.readFrom(reader)) : null;
+		List<Response> responses = replies.stream().map((reply) -> new Response(reply, stamped)).toList();
 		if (responses.size() != expected) {
 			throw new WireException("Received " + responses.size() + " replies to " + expected + " register commands");
 		}
@@ -196,17 +200,21 @@ final class RegisterChannels {
 		// member is a new node, and must not reply in the name of the old one
 		boolean addressed = request.readString().equals(this.context.node().id());
 		List<RegisterCommand> commands = request.readAll(RegisterCommand::readFrom);
+		ListedMembers listed = this.roster.listed();
 		List<RegisterReply> replies = addressed ? commands.stream().map(this.table::execute).toList() : List.of();
 		boolean acquiring = commands.stream()
 			.anyMatch((command) -> command.kind() == RegisterCommand.Kind.PREPARE
 					|| command.kind() == RegisterCommand.Kind.PUBLISH);
-		RosterReport report = this.roster.report();
+		RosterReport report = this.roster.report(listed);
 		return (writer) -> {
 			writer.writeBoolean(acquiring);
 			if (acquiring) {
 				report.writeTo(writer);
 			}
 			writer.writeAll(replies, (to, reply) -> reply.writeTo(to));
+			if (acquiring) {
+				report.stamp().writeTo(writer);
+			}
 		};
 	}
 

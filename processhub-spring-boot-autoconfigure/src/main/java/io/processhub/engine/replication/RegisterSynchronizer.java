@@ -21,6 +21,7 @@ import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.ListedMembers;
 import io.processhub.engine.view.Nodes;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
@@ -65,7 +66,8 @@ final class RegisterSynchronizer {
 		long version = this.roster.version();
 		Cluster cluster = this.nodes.cluster();
 		String local = this.context.node().id();
-		RosterReport own = this.roster.report();
+		ListedMembers listed = this.roster.listed();
+		RosterReport own = this.roster.report(listed);
 		Map<String, RosterReport> reports = new LinkedHashMap<>(Map.of(local, own));
 		List<CompletableFuture<?>> pulls = new ArrayList<>();
 		cluster.members().forEach((node, member) -> {
@@ -83,12 +85,12 @@ final class RegisterSynchronizer {
 			}
 		});
 		return CompletableFuture.allOf(pulls.toArray(CompletableFuture[]::new)).thenRunAsync(() -> {
-			Responders responders = new Responders(reports);
+			Responders responders = new Responders(reports, listed);
 			if (responders.knowAllHolderSets(this.nodes)) {
 				this.roster.synchronizedWith(version, responders.missing());
 			}
 			else if (responders.isBlocked()) {
-				this.roster.blocked(version, responders.missing());
+				this.roster.blocked(version, responders.awaited());
 			}
 		}, this.context.background());
 	}
@@ -105,7 +107,7 @@ final class RegisterSynchronizer {
 				Arrays.stream(digests).forEach(writer::writeLong);
 			})
 			.thenCompose((reply) -> {
-				RosterReport report = RosterReport.readFrom(reply);
+				RosterReport unstamped = RosterReport.readFrom(reply);
 				long floor = WireFields.readRevision(reply);
 				int nextSlot = WireFields.readNumber(reply);
 				if (nextSlot <= firstSlot) {
@@ -114,6 +116,7 @@ final class RegisterSynchronizer {
 				reply.readAll((from) -> Map.entry(WireFields.readProcess(from), HolderSet.readFrom(from)))
 					.forEach((each) -> this.table.learn(each.getKey(), each.getValue()));
 				this.table.raiseFloor(floor);
+				RosterReport report = unstamped.with(ListStamp.readFrom(reply));
 				return (nextSlot < Slots.COUNT) ? pull(member, view, nextSlot).thenApply((later) -> report)
 						: CompletableFuture.completedFuture(report);
 			});
@@ -145,6 +148,7 @@ final class RegisterSynchronizer {
 			report.writeTo(writer);
 			writer.writeLong(this.table.floor()).writeInt(nextSlot);
 			writer.writeAll(page, (to, each) -> each.getValue().writeTo(to.writeString(each.getKey())));
+			report.stamp().writeTo(writer);
 		};
 	}
 

@@ -28,6 +28,15 @@ final class RegisterTable {
 
 	private static final int TERM_BITS_PER_SECOND = 28;
 
+	/**
+	 * Exceeds the initial term of every node that has started since 2004.
+	 */
+	private static final long GENERATION_BASE = 3L << 58;
+
+	private static final int TERM_BITS_PER_GENERATION = 36;
+
+	private static final long MAX_GENERATION = (1L << 22) - 1;
+
 	private final Predicate<String> replicatedTypes;
 
 	private final List<Map<String, Register>> slots = new ArrayList<>(Slots.COUNT);
@@ -67,6 +76,16 @@ final class RegisterTable {
 
 	synchronized void observeTerm(long term) {
 		this.highestTerm = Math.max(this.highestTerm, term);
+	}
+
+	/**
+	 * Use higher terms than all earlier generations of the member list, whose nodes may
+	 * return with older state.
+	 */
+	void observeGeneration(int generation) {
+		if (generation > 0) {
+			observeTerm(GENERATION_BASE + (Math.min(generation, MAX_GENERATION) << TERM_BITS_PER_GENERATION));
+		}
 	}
 
 	synchronized long floor() {

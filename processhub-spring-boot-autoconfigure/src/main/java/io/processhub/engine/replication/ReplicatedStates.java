@@ -329,6 +329,7 @@ public final class ReplicatedStates {
 		if (cluster.replication().isUsed() && cluster.quorum()) {
 			this.leases.forgetGone();
 			this.cleaner.clean();
+			this.roster.forgetMissingWithoutState();
 			this.maintenance.wake();
 		}
 	}
@@ -344,7 +345,7 @@ public final class ReplicatedStates {
 	public CompletionStage<Void> catchUp(long deadline) {
 		Cluster cluster = this.nodes.cluster();
 		boolean possible = cluster.replication().isUsed() && cluster.quorum() && !this.roster.isBlocked();
-		if (!possible || this.roster.report().informed() || this.context.now() - deadline > 0) {
+		if (!possible || this.roster.isInformed() || this.context.now() - deadline > 0) {
 			return CompletableFuture.completedStage(null);
 		}
 		return this.context.after(CHECK_INTERVAL, () -> catchUp(deadline));

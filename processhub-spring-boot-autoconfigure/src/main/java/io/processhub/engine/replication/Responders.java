@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.processhub.HubNode;
+import io.processhub.engine.view.ListedMembers;
 import io.processhub.engine.view.Nodes;
 
 /**
@@ -26,8 +27,9 @@ import io.processhub.engine.view.Nodes;
  * sets of the cluster since it started.
  *
  * @param reports the reports by node id
+ * @param listed the member list at the time of the request
  */
-record Responders(Map<String, RosterReport> reports) {
+record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 
 	Set<String> ids() {
 		return this.reports.keySet();
@@ -51,9 +53,17 @@ record Responders(Map<String, RosterReport> reports) {
 	 * </ul>
 	 * The last two conditions assume that any two quorums overlap, so they do not apply
 	 * if {@linkplain #mayFaceASecondQuorum a second quorum may exist}.
+	 * <p>
+	 * Under a member list, all members must have replied, and one of them must be in
+	 * sync.
 	 */
 	boolean knowAllHolderSets(Nodes nodes) {
-		if (!nodes.isQuorum(ids())) {
+		if (this.listed.isInEffect()) {
+			return includeAllMembers() && this.reports.values()
+				.stream()
+				.anyMatch((report) -> hasSameList(report) && report.stamp().inSync());
+		}
+		if (!nodes.isQuorum(ids()) || !this.reports.values().stream().allMatch(this::hasSameList)) {
 			return false;
 		}
 		for (RosterReport report : this.reports.values()) {
@@ -67,6 +77,36 @@ record Responders(Map<String, RosterReport> reports) {
 		Set<String> informed = informed();
 		return !informed.isEmpty() && !mayFaceASecondQuorum(nodes) && (nodes.isQuorum(informed)
 				|| !nodes.isQuorumOf(others(nodes, informed), informed.size(), nodes.largestSize()));
+	}
+
+	private boolean includeAllMembers() {
+		return this.listed.isQuorum(this.reports.entrySet()
+			.stream()
+			.filter((responder) -> hasSameList(responder.getValue()))
+			.map(Map.Entry::getKey)
+			.collect(Collectors.toSet()));
+	}
+
+	private boolean hasSameList(RosterReport report) {
+		return report.stamp().version() == this.listed.version();
+	}
+
+	/**
+	 * Return whether every later quorum will know a holder set. Under a member list, all
+	 * members must have accepted the set under the list of their promises, and must see
+	 * its holders.
+	 * @param responses the responses to {@code PUBLISH}, by node id
+	 */
+	boolean isPublished(HolderSet set, Map<String, RegisterChannels.Response> responses, Nodes nodes) {
+		if (this.listed.isInEffect()) {
+			return this.listed.required()
+				.stream()
+				.map(responses::get)
+				.allMatch((response) -> response != null && response.report() != null && hasSameList(response.report())
+						&& response.report().present().containsAll(set.holders()));
+		}
+		Set<String> acceptors = countableAcceptors(responses);
+		return nodes.isQuorum(acceptors) && !mayBeBypassed(acceptors, nodes);
 	}
 
 	/**
@@ -168,7 +208,7 @@ record Responders(Map<String, RosterReport> reports) {
 		Set<String> acceptors = new HashSet<>();
 		responses.forEach((node, response) -> {
 			RosterReport report = response.report();
-			if (report == null || report.knownNodes().allMatch(known::contains)) {
+			if (report == null || (hasSameList(report) && report.knownNodes().allMatch(known::contains))) {
 				acceptors.add(node);
 			}
 		});
@@ -183,7 +223,8 @@ record Responders(Map<String, RosterReport> reports) {
 	 */
 	boolean mayBeBypassed(Set<String> acceptors, Nodes nodes) {
 		Map<String, RosterReport> accepted = new LinkedHashMap<>(this.reports);
-		return accepted.keySet().retainAll(acceptors) && new Responders(accepted).mayFaceASecondQuorum(nodes);
+		return accepted.keySet().retainAll(acceptors)
+				&& new Responders(accepted, this.listed).mayFaceASecondQuorum(nodes);
 	}
 
 	/**
@@ -249,7 +290,14 @@ record Responders(Map<String, RosterReport> reports) {
 	 * only nodes left to ask are unreachable.
 	 */
 	boolean isBlocked() {
-		return unresponsive().isEmpty() && !missing().isEmpty();
+		return (this.listed.isInEffect() ? includeAllMembers() : unresponsive().isEmpty()) && !awaited().isEmpty();
+	}
+
+	/**
+	 * Return the nodes that {@linkplain #isBlocked() blocked} responders wait for.
+	 */
+	List<HubNode> awaited() {
+		return this.listed.isInEffect() ? this.listed.awaited() : missing();
 	}
 
 }

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 
 import io.processhub.HubNode;
 import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.ListedMembers;
 import io.processhub.engine.view.Nodes;
 
 /**
@@ -67,6 +68,8 @@ final class Roster {
 
 	private int resets;
 
+	private long listVersion;
+
 	private long version;
 
 	private long synchronizedVersion = -1;
@@ -80,7 +83,7 @@ final class Roster {
 	private boolean accompanied;
 
 	private volatile RosterReport report = new RosterReport(false, false, Set.of(), List.of(), List.of(), List.of(),
-			Set.of(), 0, List.of());
+			Set.of(), 0, List.of(), ListStamp.NONE);
 
 	Roster(Nodes nodes, RegisterTable table) {
 		this.nodes = nodes;
@@ -92,6 +95,18 @@ final class Roster {
 	}
 
 	/**
+	 * Return the report for a reply.
+	 * @param before the member list at the time when the request arrived
+	 */
+	RosterReport report(ListedMembers before) {
+		return this.report.with(ListStamp.of(before, listed()));
+	}
+
+	ListedMembers listed() {
+		return this.nodes.memberList().listed();
+	}
+
+	/**
 	 * Return the nodes that this node or another present node reports as missing. This
 	 * node may never have seen some of them.
 	 */
@@ -100,7 +115,8 @@ final class Roster {
 	}
 
 	/**
-	 * Return a number that changes whenever nodes join or leave, or the quorum is reset.
+	 * Return a number that changes whenever nodes join or leave, the member list changes,
+	 * or the quorum is reset.
 	 */
 	synchronized long version() {
 		return this.version;
@@ -116,15 +132,17 @@ final class Roster {
 
 	/**
 	 * Update the present and the missing nodes from the current cluster view.
-	 * @return whether nodes have joined or left, or the quorum was reset
+	 * @return whether the {@link #version()} has changed
 	 */
 	synchronized boolean update() {
 		Cluster cluster = this.nodes.cluster();
 		int currentResets = this.nodes.quorumResets();
 		List<HubNode> current = cluster.replication().isUsed() ? cluster.view().nodes() : List.of();
-		if (current.equals(this.present) && currentResets == this.resets) {
+		ListedMembers listed = listed();
+		if (current.equals(this.present) && currentResets == this.resets && listed.version() == this.listVersion) {
 			return false;
 		}
+		this.listVersion = listed.version();
 		// Record departed nodes as missing only if the cluster may have state: after a
 		// synchronization has completed or been blocked, or a holder set has arrived.
 		// Otherwise a node that leaves while a new cluster is forming would block the
@@ -168,7 +186,7 @@ final class Roster {
 		if (!isSynchronized() && view.equals(this.report.present()) && this.attemptedViews.add(this.present)) {
 			publish();
 		}
-		return this.report;
+		return report(listed());
 	}
 
 	/**
@@ -191,6 +209,9 @@ final class Roster {
 		this.attemptedViews.clear();
 		this.synchronizedVersion = began;
 		publish();
+		if (this.listVersion > 0) {
+			this.nodes.memberList().synchronizedAt(this.listVersion);
+		}
 	}
 
 	/**
@@ -208,14 +229,46 @@ final class Roster {
 	}
 
 	/**
-	 * Record the nodes that other nodes report as missing. A newly joined node adds them
-	 * to its own missing nodes, so that they are not forgotten when the reporting nodes
-	 * restart.
+	 * Record the nodes that other nodes report as missing. A newly joined or readmitted
+	 * node adds them to its own missing nodes, so that they are not forgotten when the
+	 * reporting nodes restart.
 	 */
 	private void inherit(Collection<HubNode> missingElsewhere) {
 		this.missingOnThisSide = List.copyOf(missingElsewhere);
-		if (!this.informed) {
+		if (!isInformed()) {
 			missingElsewhere.forEach((node) -> this.missing.put(node.id(), node));
+		}
+	}
+
+	/**
+	 * Return whether this node has copied the holder sets since it started or, under a
+	 * member list, since it last became a member.
+	 */
+	synchronized boolean isInformed() {
+		ListedMembers listed = listed();
+		return this.informed && (!listed.isInEffect() || listed.inSync());
+	}
+
+	/**
+	 * Forget the missing nodes that hold no state. A member list does not count them, and
+	 * nodes with changing names would otherwise stay missing forever.
+	 */
+	void forgetMissingWithoutState() {
+		long began = version();
+		Set<String> unused = this.report.missing().stream().map(HubNode::id).collect(Collectors.toSet());
+		if (unused.isEmpty() || !isSynchronized() || !listed().inSync()) {
+			return;
+		}
+		this.table.forEach((id, register) -> {
+			if (register.holders() != null) {
+				register.holders().holders().forEach(unused::remove);
+			}
+		});
+		synchronized (this) {
+			if (began == this.version) {
+				this.missing.keySet().removeAll(unused);
+				publish();
+			}
 		}
 	}
 
@@ -239,7 +292,7 @@ final class Roster {
 		this.lostSinceSync.removeIf((node) -> !this.missing.containsKey(node) && !restarted.contains(node));
 		this.report = new RosterReport(this.informed, this.uninterrupted, ids, List.copyOf(this.missing.values()),
 				List.copyOf(this.lostSinceSync), List.copyOf(this.restartedSinceSync.values()), this.presentAtSync,
-				this.largestAtSync, pruneAttemptedViews(ids, restarted));
+				this.largestAtSync, pruneAttemptedViews(ids, restarted), ListStamp.NONE);
 	}
 
 	/**

@@ -32,10 +32,17 @@ import io.processhub.wire.WireWriter;
  * @param largestAtSync the largest cluster size that it knew at its last synchronization
  * @param attemptedViews the later views in which another node has synchronized with it
  * before it had synchronized itself. Other nodes may have run processes in these views
+ * @param stamp the member list under which the node has replied, which is sent separately
  */
 record RosterReport(boolean informed, boolean uninterrupted, Set<String> present, List<HubNode> missing,
 		List<String> lostSinceSync, List<HubNode> restartedSinceSync, Set<String> presentAtSync, int largestAtSync,
-		List<Set<String>> attemptedViews) {
+		List<Set<String>> attemptedViews, ListStamp stamp) {
+
+	RosterReport with(ListStamp stamp) {
+		return stamp.equals(this.stamp) ? this
+				: new RosterReport(this.informed, this.uninterrupted, this.present, this.missing, this.lostSinceSync,
+						this.restartedSinceSync, this.presentAtSync, this.largestAtSync, this.attemptedViews, stamp);
+	}
 
 	/**
 	 * Return whether the responding nodes form a majority of each view in which the
@@ -87,7 +94,7 @@ record RosterReport(boolean informed, boolean uninterrupted, Set<String> present
 		return new RosterReport(reader.readBoolean(), reader.readBoolean(), readView(reader),
 				reader.readAll(RosterReport::readNode), reader.readAll(WireFields::readName),
 				reader.readAll(RosterReport::readNode), readView(reader), WireFields.readNumber(reader),
-				reader.readAll(RosterReport::readView));
+				reader.readAll(RosterReport::readView), ListStamp.NONE);
 	}
 
 	static Set<String> readView(WireReader reader) {

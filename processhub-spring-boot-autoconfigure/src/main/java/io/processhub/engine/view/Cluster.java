@@ -44,19 +44,29 @@ import io.processhub.supervisor.definition.ProcessType;
  * @param sharedSettings the settings that are known to be the same on all nodes
  * @param topology the zones and labels of the nodes
  * @param replication the process types whose state the nodes replicate
+ * @param undecided whether this node waits for the database to decide on its quorum.
+ * Until then, the node keeps the quorum that it had, but takes over no processes
  */
 public record Cluster(HubView view, Placement placement, int replicas, boolean quorum, Map<String, String> members,
 		Map<String, HubNode> foreign, boolean complete, int silent, Map<String, Set<String>> types, int protocol,
-		SharedSettings sharedSettings, Topology topology, ReplicatedTypes replication) {
+		SharedSettings sharedSettings, Topology topology, ReplicatedTypes replication, boolean undecided) {
 
 	Cluster with(boolean quorum, int silent) {
 		return new Cluster(this.view, this.placement, this.replicas, quorum, this.members, this.foreign, this.complete,
-				silent, this.types, this.protocol, this.sharedSettings, this.topology, this.replication);
+				silent, this.types, this.protocol, this.sharedSettings, this.topology, this.replication,
+				this.undecided);
+	}
+
+	Cluster withQuorum(boolean quorum, boolean undecided) {
+		return new Cluster(this.view, this.placement, this.replicas, quorum, this.members, this.foreign, this.complete,
+				this.silent, this.types, this.protocol, this.sharedSettings, this.topology, this.replication,
+				undecided);
 	}
 
 	public Cluster with(Placement placement) {
 		return new Cluster(this.view, placement, this.replicas, this.quorum, this.members, this.foreign, this.complete,
-				this.silent, this.types, this.protocol, this.sharedSettings, this.topology, this.replication);
+				this.silent, this.types, this.protocol, this.sharedSettings, this.topology, this.replication,
+				this.undecided);
 	}
 
 	/**

@@ -92,6 +92,10 @@ public final class Heartbeats {
 		return this.silence.keySet().stream().filter((member) -> !this.beating.contains(member)).toList();
 	}
 
+	boolean sendsHeartbeats(String member) {
+		return this.beating.contains(member);
+	}
+
 	/**
 	 * Record a heartbeat from a member.
 	 * @return whether the member was considered unresponsive until now

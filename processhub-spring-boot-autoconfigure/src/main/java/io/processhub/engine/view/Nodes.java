@@ -116,6 +116,8 @@ public final class Nodes {
 
 	private final Quorum quorum;
 
+	private final MemberListQuorum memberList;
+
 	/**
 	 * The member id under which this node has recorded the lost nodes. A merge changes
 	 * the id.
@@ -168,6 +170,7 @@ public final class Nodes {
 		this.requests = requests;
 		this.listener = listener;
 		this.quorum = new Quorum(partitionTolerance);
+		this.memberList = new MemberListQuorum(context, membership, partitionTolerance.usesMemberList());
 		this.heartbeats = new Heartbeats(this.membership, requests);
 		this.withdrawal = new Withdrawal(this.hub, membership);
 		this.demandsQuorum = partitionTolerance.demandsQuorum();
@@ -181,19 +184,24 @@ public final class Nodes {
 			.collect(Collectors.toUnmodifiableSet());
 		// Use the clock as the initial version, so that it supersedes the announcements
 		// of an earlier run of the hub on this member
-		this.self = new NodeRecord(local, Status.JOINING, context.now(), types, sharedSettings, Protocol.NEWEST, false,
-				traits);
+		this.self = new NodeRecord(local, Status.JOINING, context.now(), types,
+				partitionTolerance.usesMemberList() ? sharedSettings.withMemberList() : sharedSettings, Protocol.NEWEST,
+				false, traits);
 		HubView view = new HubView(0, local, List.of(local), List.of());
 		this.cluster = new Cluster(view, distribution.placement(view), 1, false,
 				Map.of(local.id(), this.membership.local()), Map.of(), false, 0, Map.of(), Protocol.OLDEST,
 				SharedSettings.NONE, new Topology(Map.of(local.id(), traits), List.of(), context.types()),
-				ReplicatedTypes.NONE);
+				ReplicatedTypes.NONE, false);
 		this.nodesById = Map.of(local.id(), local);
 		this.memberOfHistory = membership.local();
 	}
 
 	public Cluster cluster() {
 		return this.cluster;
+	}
+
+	public MemberListQuorum memberList() {
+		return this.memberList;
 	}
 
 	public synchronized Announcement self() {
@@ -644,7 +652,22 @@ public final class Nodes {
 		boolean quorum = (this.self.status() == Status.DOWN) ? before.quorum() : this.quorum.hasQuorum(cluster.view(),
 				cluster.foreign().values(), silent,
 				before.quorum() ? unknown.stream().filter((member) -> isExpected(member.id())).toList() : List.of());
-		return cluster.with(quorum && !this.withdrawal.isActive(), silent.size());
+		cluster = cluster.with(quorum, silent.size());
+		if (this.self.sharedSettings().usesMemberList() && this.self.status() != Status.DOWN) {
+			cluster = this.memberList.apply(before, cluster, silent.stream().map(NodeRecord::node).toList(),
+					current.entrySet()
+						.stream()
+						.anyMatch((each) -> hasOtherQuorumStrategy(each.getKey(), each.getValue())));
+			if (this.memberList.listed().isQuorum(Set.of(this.self.node().id()))) {
+				this.withdrawal.end();
+			}
+		}
+		return this.withdrawal.isActive() ? cluster.withQuorum(false, false) : cluster;
+	}
+
+	private boolean hasOtherQuorumStrategy(String member, NodeRecord record) {
+		return !record.sharedSettings().usesMemberList()
+				&& (this.heartbeats.sendsHeartbeats(member) || !record.sharedSettings().replicatedTypes().isEmpty());
 	}
 
 	/**
@@ -668,6 +691,10 @@ public final class Nodes {
 	 * Return whether the given nodes would have a quorum if all other nodes were lost.
 	 */
 	public synchronized boolean isQuorum(Set<String> nodeIds) {
+		ListedMembers listed = this.memberList.listed();
+		if (listed.isInEffect()) {
+			return listed.isQuorum(nodeIds);
+		}
 		Cluster current = this.cluster;
 		List<NodeRecord> others = Stream.concat(Stream.of(this.self), this.known.values().stream())
 			.filter((record) -> !nodeIds.contains(record.node().id()) && current.member(record.node().id()) != null)
@@ -704,7 +731,8 @@ public final class Nodes {
 	 * Return the number of nodes that are required for a quorum.
 	 */
 	public synchronized int required() {
-		return this.quorum.required(cluster().view());
+		ListedMembers listed = this.memberList.listed();
+		return listed.isInEffect() ? listed.required().size() : this.quorum.required(cluster().view());
 	}
 
 	/**

@@ -48,6 +48,11 @@ public record SharedSettings(Map<String, String> settings) {
 	private static final String REPLICATES = "replicates ";
 
 	/**
+	 * The setting that marks a node with {@code store-quorum}.
+	 */
+	private static final String MEMBER_LIST = "member list";
+
+	/**
 	 * Empty settings, used before the first view has been calculated.
 	 */
 	static final SharedSettings NONE = new SharedSettings(Map.of());
@@ -111,6 +116,16 @@ public record SharedSettings(Map<String, String> settings) {
 		return this.settings.containsKey(STORES + type);
 	}
 
+	SharedSettings withMemberList() {
+		Map<String, String> settings = new LinkedHashMap<>(this.settings);
+		settings.put(MEMBER_LIST, "");
+		return new SharedSettings(settings);
+	}
+
+	boolean usesMemberList() {
+		return this.settings.containsKey(MEMBER_LIST);
+	}
+
 	Set<String> replicatedTypes() {
 		return this.settings.keySet()
 			.stream()
@@ -134,12 +149,12 @@ public record SharedSettings(Map<String, String> settings) {
 
 	/**
 	 * Describe the settings that differ on another node, except for those of process
-	 * types.
+	 * types and the use of the member list.
 	 */
 	List<String> differences(SharedSettings other) {
 		return this.settings.entrySet()
 			.stream()
-			.filter((setting) -> !isOfTypes(setting.getKey()))
+			.filter((setting) -> !isOfTypes(setting.getKey()) && !setting.getKey().equals(MEMBER_LIST))
 			.filter((setting) -> !setting.getValue().equals(other.settings.get(setting.getKey())))
 			.map((setting) -> "%s is '%s' there and '%s' here".formatted(setting.getKey(),
 					other.settings.get(setting.getKey()), setting.getValue()))

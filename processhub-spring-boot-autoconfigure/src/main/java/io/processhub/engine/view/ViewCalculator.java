@@ -84,13 +84,13 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 				&& before.topology().hasSameStoreAccess(traits)) {
 			return new Cluster(last, before.placement(), before.replicas(), false, memberOf, foreign, complete, 0,
 					before.types(), protocol, common, before.topology(),
-					before.replication().next(compatible, before.replicas()));
+					before.replication().next(compatible, before.replicas()), false);
 		}
 		HubView view = new HubView(last.version() + 1, self.node(), nodes, targets);
 		int replicas = this.redundancy.replicas(view);
 		return new Cluster(view, this.distribution.placement(view), replicas, false, memberOf, foreign, complete, 0,
 				(kinds.size() > 1) ? types : Map.of(), protocol, common, new Topology(traits, targets, this.localTypes),
-				before.replication().next(compatible, replicas));
+				before.replication().next(compatible, replicas), false);
 	}
 
 }

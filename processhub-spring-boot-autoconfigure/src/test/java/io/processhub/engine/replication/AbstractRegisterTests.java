@@ -12,11 +12,12 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
 
+import io.processhub.strategy.PartitionToleranceStrategy;
 import io.processhub.strategy.partition.StaticQuorum;
 
 /**
  * Base class for tests that play one schedule on a {@link RegisterCluster} with one
- * backup and a static majority.
+ * backup and, by default, a static majority.
  */
 abstract class AbstractRegisterTests {
 
@@ -38,7 +39,11 @@ abstract class AbstractRegisterTests {
 	}
 
 	void form(int size) {
-		this.cluster = new RegisterCluster(new StaticQuorum(size / 2 + 1, true), 1, 0);
+		form(size, new StaticQuorum(size / 2 + 1, true));
+	}
+
+	void form(int size, PartitionToleranceStrategy quorum) {
+		this.cluster = new RegisterCluster(quorum, 1, 0);
 		RegisterNode[] nodes = Arrays.copyOf(this.cluster.form(size), 5);
 		this.a = nodes[0];
 		this.b = nodes[1];

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.ListedMembers;
 import io.processhub.engine.view.Nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,7 +43,8 @@ class RegisterAcquirerTests {
 				null);
 		given(this.channels.send(List.of("holder"), RegisterCommand.read("a", 5, newest.header())))
 			.willReturn(CompletableFuture.completedFuture(Map.of("holder", response)));
-		RegisterAcquirer.Promises promises = new RegisterAcquirer.Promises("a", 5, new Responders(Map.of()),
+		RegisterAcquirer.Promises promises = new RegisterAcquirer.Promises("a", 5,
+				new Responders(Map.of(), ListedMembers.NONE),
 				new HolderSet(4, "cart", List.of("owner", "holder"), List.of(1L)), newest.header(), "holder");
 		assertThat(this.acquirer.read(promises).toCompletableFuture().join().state()).containsExactly(2);
 	}

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -21,6 +22,7 @@ import org.mockito.Mockito;
 
 import io.processhub.HubNode;
 import io.processhub.annotation.Durability;
+import io.processhub.cluster.MemberListRow;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.records.DirectoryClient;
@@ -57,7 +59,11 @@ final class RegisterCluster implements AutoCloseable {
 				.defaultAnswer((call) -> CompletableFuture.completedStage(
 						call.<List<Long>>getArgument(1).stream().filter(this.removedIncarnations::contains).toList())));
 
+	final MemberListRow memberList = new MemberListRow(this::millis);
+
 	Consumer<Packet> network = this::transmit;
+
+	BiConsumer<RegisterNode, MemberListRow.Request<?>> database = this::serve;
 
 	private final PriorityQueue<Event> events = new PriorityQueue<>(
 			Comparator.comparingLong(Event::time).thenComparingLong(Event::number));
@@ -89,7 +95,11 @@ final class RegisterCluster implements AutoCloseable {
 	}
 
 	RegisterNode start(String name, Durability durability) {
-		RegisterNode node = new RegisterNode(this, new HubNode(name + this.started.size(), name), durability,
+		return start(name, durability, this.quorum);
+	}
+
+	RegisterNode start(String name, Durability durability, PartitionToleranceStrategy quorum) {
+		RegisterNode node = new RegisterNode(this, new HubNode(name + this.started.size(), name), durability, quorum,
 				this.random.split());
 		this.started.add(node);
 		return node;
@@ -126,11 +136,24 @@ final class RegisterCluster implements AutoCloseable {
 	}
 
 	void repairNetwork() {
+		this.database = this::serve;
 		this.network = this::transmit;
 	}
 
 	private void transmit(Packet packet) {
 		after(1, packet::deliver);
+	}
+
+	void serve(RegisterNode node, MemberListRow.Request<?> request) {
+		after(1, () -> node.execute(request.execute()));
+	}
+
+	List<RegisterNode> members() {
+		return this.memberList.memberIds().stream().map(this::node).toList();
+	}
+
+	List<RegisterNode> inSync() {
+		return this.memberList.inSyncIds().stream().map(this::node).toList();
 	}
 
 	long millis() {

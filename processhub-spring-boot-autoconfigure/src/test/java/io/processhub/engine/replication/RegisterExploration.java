@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import io.processhub.cluster.MemberListRow;
 import io.processhub.engine.replication.RegisterCluster.Packet;
 import io.processhub.engine.replication.RegisterCommand.Kind;
 import io.processhub.engine.view.NodeRecord.Status;
@@ -77,6 +78,7 @@ final class RegisterExploration {
 
 	void explore() {
 		this.cluster.network = this::transmit;
+		this.cluster.database = this::serve;
 		for (int step = 0; step < STEPS && this.history.violations.isEmpty(); step++) {
 			if (chance(10)) {
 				injectFault();
@@ -99,6 +101,11 @@ final class RegisterExploration {
 		heal();
 		this.cluster.advance(20_000);
 		RegisterNode node = anyNode();
+		if (this.cluster.quorum.usesMemberList() && this.cluster.inSync().stream().allMatch(RegisterNode::hasCrashed)) {
+			log("reset, because a late request of a crashed node has excluded all others");
+			node.memberList.resetQuorum();
+			this.cluster.advance(1000);
+		}
 		log("final activation on %s", node);
 		CompletableFuture<Void> reply = this.history.activate(node)
 			.thenComposeAsync((started) -> this.history.call(node.supervisor.instance, true),
@@ -136,6 +143,21 @@ final class RegisterExploration {
 		if (chance(4) && (packet.has(Kind.PREPARE) || packet.has(Kind.PUBLISH))) {
 			this.cluster.after(this.random.nextInt(8), this::injectFault);
 		}
+	}
+
+	private void serve(RegisterNode node, MemberListRow.Request<?> request) {
+		this.cluster.after(1 + this.random.nextInt(chance(this.delayPercent) ? 5000 : 4), () -> {
+			Runnable reply = request.execute();
+			this.history.fewestMembers = Math.min(this.history.fewestMembers, this.cluster.members().size());
+			if (request.replacing()) {
+				log("members %s, in sync %s", this.cluster.members(), this.cluster.inSync());
+				if (chance(5)) {
+					injectFault();
+				}
+			}
+			this.cluster.after(this.random.nextInt(chance(this.delayPercent) ? 5000 : 4),
+					() -> node.execute(chance(3 * this.lossPercent) ? request::fail : reply));
+		});
 	}
 
 	private void injectFault() {
@@ -186,12 +208,18 @@ final class RegisterExploration {
 		RegisterNode node = this.nodes[index];
 		if (Stream.of(this.nodes)
 			.filter((other) -> other != node && isRecovering(other))
-			.count() < this.cluster.backupCount && !leavesAQuorumOfNewNodes(node)) {
+			.count() < this.cluster.backupCount && !leavesAQuorumOfNewNodes(node) && !mayHaveOnlyCopy(node)) {
 			node.crash();
 			this.nodes[index] = this.cluster.start(node.name());
 			log("restart %s as %s", node, this.nodes[index]);
 			detectMembers();
 		}
+	}
+
+	private boolean mayHaveOnlyCopy(RegisterNode node) {
+		return this.cluster.quorum.usesMemberList()
+				&& (this.cluster.inSync().stream().allMatch((each) -> each == node || each.hasCrashed())
+						|| Stream.of(this.nodes).anyMatch((each) -> each.holders().equals(List.of(node))));
 	}
 
 	/**

@@ -21,6 +21,11 @@ final class RegisterHistory {
 
 	int takeovers;
 
+	/**
+	 * The size of the shortest member list so far, which limits the number of copies.
+	 */
+	int fewestMembers;
+
 	private final RegisterCluster cluster;
 
 	private final int size;
@@ -40,6 +45,7 @@ final class RegisterHistory {
 	RegisterHistory(RegisterCluster cluster, int size) {
 		this.cluster = cluster;
 		this.size = size;
+		this.fewestMembers = size;
 	}
 
 	CompletableFuture<Void> activate(RegisterNode node) {
@@ -48,7 +54,10 @@ final class RegisterHistory {
 		return node.activate().thenAccept((instance) -> {
 			check(instance.state.startsWith(before), "D9: %s has started with [%s] after [%s] was acknowledged", node,
 					instance.state, before);
-			checkHolderSet(node);
+			// The only member of a list sends its holder set to no other node
+			if (!this.cluster.quorum.usesMemberList()) {
+				checkHolderSet(node);
+			}
 			if (earlier > 0 && this.instances.get(earlier - 1).node != node) {
 				this.takeovers++;
 			}
@@ -72,8 +81,8 @@ final class RegisterHistory {
 				.map((node) -> node.register().copy())
 				.filter((copy) -> copy != null && ListInstance.text(copy.state()).startsWith(state))
 				.count();
-			check(copies > this.cluster.backupCount, "D9: %s has replied with [%s], which has %d copies", instance.node,
-					state, copies);
+			check(copies >= Math.min(this.cluster.backupCount + 1, this.fewestMembers),
+					"D9: %s has replied with [%s], which has %d copies", instance.node, state, copies);
 			if (state.length() > this.acknowledged.length()) {
 				this.acknowledged = state;
 			}

@@ -33,6 +33,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.view.Announcement;
 import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.MemberListUpdater;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.engine.view.NodeTraits;
 import io.processhub.engine.view.Nodes;
@@ -41,6 +42,7 @@ import io.processhub.engine.writer.Fence;
 import io.processhub.observation.HubMonitor;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
+import io.processhub.strategy.PartitionToleranceStrategy;
 import io.processhub.strategy.distribution.ConsistentHashing;
 import io.processhub.strategy.redundancy.Singularity;
 import io.processhub.supervisor.definition.Activation;
@@ -58,6 +60,8 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 
 	static final String PROCESS = "p";
 
+	private static final long WALL_CLOCK_MILLIS = 1_800_000_000_000L;
+
 	final StubSupervisor supervisor = new StubSupervisor();
 
 	final BusyIds busy = new BusyIds();
@@ -65,6 +69,8 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 	final Registry registry;
 
 	final Nodes nodes;
+
+	final MemberListUpdater memberList;
 
 	final ReplicatedStates states;
 
@@ -95,7 +101,8 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 
 	private boolean crashed;
 
-	RegisterNode(RegisterCluster cluster, HubNode node, Durability durability, SplittableRandom random) {
+	RegisterNode(RegisterCluster cluster, HubNode node, Durability durability, PartitionToleranceStrategy quorum,
+			SplittableRandom random) {
 		this.cluster = cluster;
 		this.members = List.of(node.id());
 		this.type = new ProcessType("list", RestartPolicy.PERMANENT, null, null, Object::new,
@@ -106,15 +113,20 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 		this.requests = new Requests(this.context, this, this, null);
 		this.registry = new Registry(this::registryChanged);
 		this.nodes = new Nodes(this.context, new NodeTraits(node.name().equals("b") ? "west" : "east", Map.of()), this,
-				new SharedSettings(Map.of()).with(List.of(this.type), true), new ConsistentHashing(1),
-				new Singularity(), cluster.quorum, this.requests, this::clusterChanged);
+				new SharedSettings(Map.of()).with(List.of(this.type), quorum.demandsQuorum()), new ConsistentHashing(1),
+				new Singularity(), quorum, this.requests, this::clusterChanged);
 		ReconcileTrigger trigger = new ReconcileTrigger(this.context, () -> CompletableFuture.completedStage(null),
 				() -> CompletableFuture.completedStage(this.sweeps++));
 		this.states = new ReplicatedStates(this.context, this.registry, cluster.directory, this.nodes, this.requests,
 				this.busy, new Fence(this.supervisor.mock, trigger, HubMonitor.NONE), cluster.backupCount);
 		this.table = (RegisterTable) ReflectionTestUtils.getField(this.states.unreachable(), "table");
 		this.roster = (Roster) ReflectionTestUtils.getField(this.states.unreachable(), "roster");
+		this.memberList = quorum.usesMemberList() ? new MemberListUpdater(this.context, this.nodes, this.requests,
+				cluster.memberList.through((request) -> cluster.database.accept(this, request))) : null;
 		this.nodes.changeStatus(Status.UP);
+		if (this.memberList != null) {
+			schedule(Duration.ofMillis(5), this.memberList::start);
+		}
 		assign("elsewhere", 1);
 		every(Duration.ofSeconds(5), this.nodes::announceAgain);
 		every(ReplicatedStates.CLEAN_INTERVAL, this.states::clean);
@@ -126,6 +138,9 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 
 	private void clusterChanged(Cluster before, Cluster after) {
 		this.states.clusterChanged(before, after);
+		if (this.memberList != null) {
+			this.memberList.clusterChanged(before, after);
+		}
 	}
 
 	private void every(Duration interval, Runnable task) {
@@ -234,6 +249,8 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 				this.requests.reply(member, frame.correlation(), this.states.executeCommands(frame.body()));
 			case REGISTER_SYNC ->
 				this.requests.reply(member, frame.correlation(), this.states.serveHolderSets(frame.body()));
+			case ROLL_CALL ->
+				this.requests.reply(member, frame.correlation(), this.memberList.rollCallReceived(frame.body()));
 			case ANSWER -> this.requests.onReply(member, frame);
 			default -> throw new AssertionError("Unexpected message " + frame.kind());
 		}
@@ -271,7 +288,7 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 	@Override
 	public long currentTimeMillis() {
 		// The wall clock is arbitrary, because no node works alone
-		return this.context.random().nextLong(3000);
+		return WALL_CLOCK_MILLIS + this.context.random().nextLong(3000);
 	}
 
 	@Override

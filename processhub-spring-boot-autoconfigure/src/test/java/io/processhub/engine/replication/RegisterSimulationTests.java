@@ -7,14 +7,17 @@ package io.processhub.engine.replication;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.simulation.Seeds;
 import io.processhub.strategy.PartitionToleranceStrategy;
 import io.processhub.strategy.partition.MajorityQuorum;
 import io.processhub.strategy.partition.StaticQuorum;
+import io.processhub.strategy.partition.StoreQuorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,15 +40,24 @@ class RegisterSimulationTests {
 	@ParameterizedTest(name = "{0} nodes, {1} backups")
 	@CsvSource({ "3, 1", "4, 1", "5, 1", "5, 2" })
 	void competingNodesKeepOneHistory(int size, int backupCount) {
+		explore(size, backupCount,
+				(seed) -> (seed % 2 == 0) ? new StaticQuorum(size / 2 + 1, true) : new MajorityQuorum(size, true));
+	}
+
+	@ParameterizedTest(name = "{0} nodes")
+	@ValueSource(ints = { 2, 3, 4 })
+	void competingNodesKeepOneHistoryUnderAMemberList(int size) {
+		explore(size, 1, (seed) -> new StoreQuorum());
+	}
+
+	private static void explore(int size, int backupCount, LongFunction<PartitionToleranceStrategy> quorums) {
 		long[] seeds = Seeds.of(10).toArray();
 		List<String> failures = new ArrayList<>();
 		int acknowledgements = 0;
 		int takeovers = 0;
 		int restarts = 0;
 		for (long seed : seeds) {
-			PartitionToleranceStrategy quorum = (seed % 2 == 0) ? new StaticQuorum(size / 2 + 1, true)
-					: new MajorityQuorum(size, true);
-			try (RegisterCluster cluster = new RegisterCluster(quorum, backupCount, seed)) {
+			try (RegisterCluster cluster = new RegisterCluster(quorums.apply(seed), backupCount, seed)) {
 				RegisterExploration run = new RegisterExploration(cluster, size, seed);
 				run.explore();
 				acknowledgements += run.history.acknowledgements;

@@ -19,6 +19,7 @@ import org.mockito.Mockito;
 
 import io.processhub.HubNode;
 import io.processhub.engine.view.Cluster;
+import io.processhub.engine.view.ListedMembers;
 import io.processhub.engine.view.Nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -86,10 +87,10 @@ class RespondersTests {
 		informed.forEach((id) -> reports.put(id,
 				new RosterReport(true, lost.isEmpty(), present, missing.stream().map(RespondersTests::node).toList(),
 						lost, restarted, lastView, lastView.size(),
-						attempted.isEmpty() ? List.of() : List.of(attempted))));
-		uninformed.forEach((id) -> reports.put(id,
-				new RosterReport(false, false, present, List.of(), List.of(), List.of(), Set.of(), 0, List.of())));
-		return new Responders(reports);
+						attempted.isEmpty() ? List.of() : List.of(attempted), ListStamp.NONE)));
+		uninformed.forEach((id) -> reports.put(id, new RosterReport(false, false, present, List.of(), List.of(),
+				List.of(), Set.of(), 0, List.of(), ListStamp.NONE)));
+		return new Responders(reports, ListedMembers.NONE);
 	}
 
 	private static Nodes nodes(int quorum) {

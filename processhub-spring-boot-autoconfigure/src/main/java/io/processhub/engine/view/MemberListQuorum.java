@@ -1,0 +1,269 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.view;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.HubNode;
+import io.processhub.cluster.Membership;
+import io.processhub.engine.support.HubContext;
+import io.processhub.time.HubScheduler;
+
+/**
+ * Decides whether this node has a quorum under {@code store-quorum}, from the newest
+ * member list that it knows. {@link MemberListUpdater} reads and changes the list.
+ * Thread-safe.
+ */
+public final class MemberListQuorum {
+
+	/**
+	 * How long a side that has lost members keeps its processes running while it tries to
+	 * replace the list.
+	 */
+	static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
+
+	private static final Duration MIN_EXPIRY = Duration.ofSeconds(10);
+
+	private final HubNode local;
+
+	private final HubScheduler clock;
+
+	private final boolean enabled;
+
+	private final Duration expiry;
+
+	private final Set<String> left = new HashSet<>();
+
+	private MemberList list = MemberList.NONE;
+
+	private Set<String> reachable;
+
+	private long synchronizedAt;
+
+	private boolean established;
+
+	private boolean starting = true;
+
+	private boolean adopting;
+
+	private boolean previousStrategyHasQuorum;
+
+	private @Nullable Long incompleteSince;
+
+	private long lastStoreReply;
+
+	private long lastTick;
+
+	private long lastTickMillis;
+
+	private int pauses;
+
+	private int confirmedPauses;
+
+	private @Nullable String storeFailure;
+
+	private volatile ListedMembers listed = ListedMembers.NONE;
+
+	MemberListQuorum(HubContext context, Membership membership, boolean enabled) {
+		this.local = context.node();
+		this.clock = context.scheduler().housekeeping();
+		this.enabled = enabled;
+		this.expiry = Collections.max(List.of(MIN_EXPIRY, membership.heartbeatTimeout()));
+		this.reachable = Set.of(this.local.id());
+	}
+
+	/**
+	 * Return how long a list must have had no heartbeat before any node may replace it.
+	 */
+	Duration expiry() {
+		return this.expiry;
+	}
+
+	public ListedMembers listed() {
+		return this.listed;
+	}
+
+	synchronized MemberListView view() {
+		return new MemberListView(this.local, this.list, Set.copyOf(this.left), this.reachable, this.synchronizedAt,
+				this.established, isConfirmed(), this.adopting);
+	}
+
+	/**
+	 * Apply the member list to a new snapshot of the cluster.
+	 * @param cluster the snapshot, with the quorum that applies while the list is not in
+	 * effect
+	 * @param silent the unresponsive nodes
+	 * @param othersHaveQuorum whether a node without {@code store-quorum} has another
+	 * quorum strategy
+	 */
+	synchronized Cluster apply(Cluster before, Cluster cluster, List<HubNode> silent, boolean othersHaveQuorum) {
+		this.reachable = cluster.view()
+			.nodes()
+			.stream()
+			.filter((node) -> !silent.contains(node))
+			.map(HubNode::id)
+			.collect(Collectors.toSet());
+		this.adopting |= !cluster.sharedSettings().usesMemberList();
+		this.previousStrategyHasQuorum |= othersHaveQuorum;
+		MemberListView view = publish();
+		if (this.adopting) {
+			return cluster.withQuorum(cluster.quorum() || !this.previousStrategyHasQuorum, false);
+		}
+		if (view.hasLeft(this.local)) {
+			return cluster.withQuorum(before.quorum(), before.undecided());
+		}
+		if (view.hasAllMembers() && view.confirmed()) {
+			this.established = true;
+			this.incompleteSince = null;
+			return cluster.withQuorum(true, false);
+		}
+		boolean grace = mayWinSoon(view) && before.quorum();
+		return cluster.withQuorum(grace, grace || this.starting);
+	}
+
+	/**
+	 * Return whether this side is likely to have the quorum in a moment, so that stopping
+	 * its processes would do needless harm.
+	 */
+	private boolean mayWinSoon(MemberListView view) {
+		long now = this.clock.nanoTime();
+		if (this.incompleteSince == null) {
+			this.incompleteSince = now;
+		}
+		boolean isolated = this.reachable.size() == 1 && view.confirmed()
+				&& this.incompleteSince - this.lastStoreReply > GRACE_PERIOD.toNanos();
+		return !isolated && 2 * view.missing().size() <= view.required().size()
+				&& now - this.incompleteSince < GRACE_PERIOD.toNanos();
+	}
+
+	/**
+	 * Return for how long this node has been missing members.
+	 */
+	synchronized Duration incompleteFor() {
+		return Duration.ofNanos((this.incompleteSince != null) ? this.clock.nanoTime() - this.incompleteSince : 0);
+	}
+
+	private MemberListView publish() {
+		MemberListView view = view();
+		this.listed = this.adopting ? ListedMembers.NONE : ListedMembers.of(view);
+		return view;
+	}
+
+	/**
+	 * Merge the knowledge of another node. A node that has left needs no removal from the
+	 * list, because its departure is only known together with the last list that it knew.
+	 */
+	synchronized void learn(MemberListView other) {
+		this.left.addAll(other.left());
+		learn((other.list().version() > this.list.version()) ? other.list() : this.list);
+	}
+
+	synchronized void learn(MemberList stored) {
+		if (stored.version() >= this.list.version()) {
+			this.list = stored;
+		}
+		Set<String> relevant = new HashSet<>(this.reachable);
+		relevant.add(this.local.id());
+		this.list.members().keySet().forEach((member) -> relevant.add(member.id()));
+		this.list.inSync().forEach((node) -> relevant.add(node.id()));
+		this.left.retainAll(relevant);
+		publish();
+	}
+
+	/**
+	 * Record that this node has copied the holder sets from all members of a list.
+	 */
+	public synchronized void synchronizedAt(long version) {
+		this.synchronizedAt = Math.max(this.synchronizedAt, version);
+		publish();
+	}
+
+	synchronized void leave() {
+		this.left.add(this.local.id());
+		publish();
+	}
+
+	synchronized void started() {
+		this.starting = false;
+	}
+
+	synchronized void adopted() {
+		this.adopting = false;
+		publish();
+	}
+
+	synchronized void storeReplied() {
+		this.lastStoreReply = this.clock.nanoTime();
+		this.storeFailure = null;
+	}
+
+	synchronized void storeFailed(String reason) {
+		this.storeFailure = reason;
+	}
+
+	synchronized @Nullable String storeFailure() {
+		return this.storeFailure;
+	}
+
+	/**
+	 * Return how often the JVM has been paused for so long that the list may have
+	 * expired. Must be called about once a second. The wall clock reveals a suspended
+	 * machine, whose monotonic clock stands still.
+	 */
+	synchronized int countPauses() {
+		long now = this.clock.nanoTime();
+		long millis = this.clock.currentTimeMillis();
+		long gap = Math.max(Duration.ofNanos(now - this.lastTick).toMillis(), millis - this.lastTickMillis);
+		if (this.established && gap > this.expiry.minus(GRACE_PERIOD).toMillis()) {
+			this.pauses++;
+		}
+		this.lastTick = now;
+		this.lastTickMillis = millis;
+		return this.pauses;
+	}
+
+	/**
+	 * Record that the known list was current at some time after a pause.
+	 * @param pauses the result of {@link #countPauses()} before the request was sent
+	 */
+	synchronized void confirm(int pauses) {
+		this.confirmedPauses = Math.max(this.confirmedPauses, pauses);
+	}
+
+	/**
+	 * Return whether this node has checked the list since its last long JVM pause.
+	 */
+	public boolean isConfirmed() {
+		if (!this.enabled) {
+			return true;
+		}
+		synchronized (this) {
+			return countPauses() == this.confirmedPauses || this.adopting;
+		}
+	}
+
+	/**
+	 * Return whether other nodes have taken over the list, or may have done so during a
+	 * JVM pause of this node.
+	 */
+	public boolean mayBeReplaced() {
+		if (!this.enabled) {
+			return false;
+		}
+		synchronized (this) {
+			Set<String> required = this.listed.required();
+			return !isConfirmed() || (!required.isEmpty() && Collections.disjoint(required, this.reachable));
+		}
+	}
+
+}

@@ -1,0 +1,368 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.view;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.HubNode;
+import io.processhub.HubPartitionedException;
+import io.processhub.ProcessUnavailableException;
+import io.processhub.cluster.MemberListStore;
+import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.protocol.MessageKind;
+import io.processhub.engine.protocol.Requests;
+import io.processhub.engine.support.CoalescingTask;
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.TimeLimit;
+import io.processhub.logging.ErrorText;
+import io.processhub.wire.WireReader;
+import io.processhub.wire.WireWriter;
+
+/**
+ * Renews the heartbeat of the member list of {@code store-quorum}, and changes the list
+ * when nodes join, leave or fail. Every node does so, and the compare-and-set decides
+ * between them. An attempt with an unknown outcome needs no special care, because the
+ * next round reads the list again.
+ */
+public final class MemberListUpdater {
+
+	private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+	private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+
+	private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
+
+	private static final Duration ROLL_CALL_TIMEOUT = Duration.ofSeconds(1);
+
+	private static final Duration STORE_TIMEOUT = Duration.ofSeconds(3);
+
+	private final HubContext context;
+
+	private final Nodes nodes;
+
+	private final MemberListQuorum quorum;
+
+	private final Requests requests;
+
+	private final MemberListStore store;
+
+	private final MemberListWarnings warnings;
+
+	private final CoalescingTask rounds;
+
+	/**
+	 * The last time at which two requests in a row had failed.
+	 */
+	private volatile @Nullable Long lastOutage;
+
+	private volatile @Nullable MemberListView lastView;
+
+	private volatile boolean resetting;
+
+	private volatile boolean running;
+
+	public MemberListUpdater(HubContext context, Nodes nodes, Requests requests, MemberListStore store) {
+		this.context = context;
+		this.nodes = nodes;
+		this.quorum = nodes.memberList();
+		this.requests = requests;
+		this.store = store;
+		this.warnings = new MemberListWarnings(context, nodes);
+		this.rounds = new CoalescingTask(context.background(), "The member list of hub '" + context.hubId() + "'",
+				this::round);
+	}
+
+	/**
+	 * Start the rounds.
+	 * @return completes when this node has a quorum, or has waited in vain for an
+	 * abandoned list to expire
+	 */
+	public CompletionStage<Boolean> start() {
+		this.running = true;
+		tick();
+		return await(() -> this.nodes.cluster().quorum(), this.quorum.expiry().plus(STORE_TIMEOUT))
+			.whenComplete((decided, failure) -> {
+				this.quorum.started();
+				this.nodes.refresh();
+			});
+	}
+
+	private void tick() {
+		if (this.running) {
+			this.context.pollLater(INTERVAL, this::tick);
+			publishChanges();
+			this.warnings.log();
+			this.rounds.trigger();
+		}
+	}
+
+	public List<String> warnings() {
+		return this.warnings.current();
+	}
+
+	public void clusterChanged(Cluster before, Cluster after) {
+		if (after.undecided() && !before.undecided()) {
+			this.context.later(MemberListQuorum.GRACE_PERIOD, this.nodes::refresh);
+		}
+		if (before.view() != after.view() || before.silent() != after.silent()
+				|| before.complete() != after.complete()) {
+			this.rounds.trigger();
+		}
+	}
+
+	/**
+	 * Declare the absent nodes gone, so that no process waits for their state. A reset
+	 * never takes the list from another side.
+	 */
+	public CompletionStage<Void> resetQuorum() {
+		if (!this.nodes.cluster().quorum()) {
+			return CompletableFuture.failedStage(new HubPartitionedException(this.context.hubId(), null,
+					"With 'store-quorum', a reset cannot restore a quorum. " + String.join(". ", warnings())));
+		}
+		this.resetting = true;
+		this.rounds.trigger();
+		return await(() -> this.quorum.listed().awaited().isEmpty(), STORE_TIMEOUT).thenCompose((replaced) -> {
+			this.resetting = false;
+			if (!replaced) {
+				throw new ProcessUnavailableException(this.context.hubId(), null,
+						"The member list in the database could not be changed in time. Repeat the reset");
+			}
+			return this.nodes.resetQuorum().thenApply((announced) -> null);
+		});
+	}
+
+	/**
+	 * Leave the list, after a joining node has had the time to synchronize with this one.
+	 */
+	public CompletionStage<Boolean> leave() {
+		HubNode local = this.context.node();
+		return await(() -> !isLastInSync(this.quorum.view()), STORE_TIMEOUT).thenCompose((replaced) -> {
+			this.quorum.leave();
+			return rollCall();
+		}).thenCompose((notified) -> {
+			this.rounds.trigger();
+			return await(() -> !this.quorum.view().list().members().containsKey(local), STORE_TIMEOUT);
+		});
+	}
+
+	private static boolean isLastInSync(MemberListView view) {
+		return !view.adopting() && view.hasAllMembers()
+				&& view.reachable().stream().filter((node) -> !view.left().contains(node)).count() > 1
+				&& view.required()
+					.stream()
+					.filter(view.list().inSync()::contains)
+					.toList()
+					.equals(List.of(view.node()));
+	}
+
+	public void close() {
+		this.running = false;
+	}
+
+	private CompletionStage<Boolean> await(BooleanSupplier condition, Duration timeout) {
+		boolean met = condition.getAsBoolean();
+		if (met || timeout.isNegative() || !this.running) {
+			return CompletableFuture.completedStage(met);
+		}
+		long deadline = this.context.now() + timeout.toNanos();
+		return this.context.after(CHECK_INTERVAL, () -> await(condition, TimeLimit.remaining(this.context, deadline)));
+	}
+
+	private CompletionStage<?> round() {
+		MemberListView view = this.quorum.view();
+		boolean leaving = view.hasLeft(view.node());
+		if (!this.running || (view.adopting() && !leaving && !mayAdopt())) {
+			return done();
+		}
+		boolean renews = view.hasAllMembers() && !view.adopting() && !leaving;
+		CompletionStage<Boolean> current = renews ? heartbeat(view.list()) : CompletableFuture.completedStage(false);
+		return current
+			.thenCompose((unchanged) -> (unchanged && view.isSettled()) ? done() : rollCall().thenCompose(this::review))
+			.whenComplete((result, failure) -> {
+				publishChanges();
+				Cluster cluster = this.nodes.cluster();
+				if (leaving || (cluster.quorum() && cluster.undecided())) {
+					this.context.later(RETRY_DELAY, this.rounds::trigger);
+				}
+			});
+	}
+
+	private boolean mayAdopt() {
+		return this.nodes.cluster().sharedSettings().usesMemberList();
+	}
+
+	private CompletionStage<Boolean> heartbeat(MemberList list) {
+		int pauses = this.quorum.countPauses();
+		return observe(this.store.heartbeat(this.context.hubId(), list.version())).handle((unchanged, failure) -> {
+			if (failure == null && unchanged) {
+				this.quorum.confirm(pauses);
+			}
+			return failure == null && unchanged;
+		});
+	}
+
+	/**
+	 * Exchange views with the reachable nodes.
+	 * @return completes with the replies; never fails
+	 */
+	private CompletionStage<List<MemberListView>> rollCall() {
+		Cluster cluster = this.nodes.cluster();
+		int pauses = this.quorum.countPauses();
+		MemberListView own = this.quorum.view();
+		List<CompletableFuture<Optional<MemberListView>>> replies = cluster.others()
+			.stream()
+			.filter((node) -> own.reaches(node) && cluster.sharedSettings().usesMemberList())
+			.map((node) -> this.requests
+				.ask(Objects.requireNonNull(cluster.member(node.id())), MessageKind.ROLL_CALL, 256, ROLL_CALL_TIMEOUT,
+						own::writeTo)
+				.thenApply((reply) -> Optional.of(replied(MemberListView.readFrom(reply), pauses)))
+				.exceptionally((failure) -> Optional.empty()))
+			.toList();
+		return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
+			.thenApplyAsync((all) -> replies.stream().flatMap((reply) -> reply.join().stream()).toList(),
+					this.context.background());
+	}
+
+	private MemberListView replied(MemberListView other, int pauses) {
+		this.quorum.learn(other);
+		if (other.confirmed() && other.required().contains(other.node())) {
+			// A member that was not paused can vouch for the list during a database
+			// outage
+			this.quorum.confirm(pauses);
+		}
+		publishChanges();
+		return other;
+	}
+
+	/**
+	 * Handle the roll call of another node.
+	 * @return a callback that writes the reply
+	 */
+	public Consumer<WireWriter> rollCallReceived(WireReader request) {
+		this.quorum.learn(MemberListView.readFrom(request));
+		publishChanges();
+		return this.quorum.view()::writeTo;
+	}
+
+	private CompletionStage<Void> review(List<MemberListView> replies) {
+		MemberListView known = this.quorum.view();
+		if (!this.nodes.cluster().replication().isUsed() && isKnownToAllMembers(known, replies)) {
+			// There are no holder sets to copy
+			this.quorum.synchronizedAt(known.list().version());
+		}
+		int pauses = this.quorum.countPauses();
+		CompletionStage<Stored> read = this.store.read(this.context.hubId())
+			.thenApply((entry) -> new Stored(MemberList.parse(entry.version(), entry.members()), entry.age()));
+		return observe(read).thenCompose((stored) -> {
+			long version = stored.list().version();
+			if (version < known.list().version()) {
+				// The row was deleted, or the database was restored from a backup
+				return replace(version, known.list());
+			}
+			this.quorum.learn(stored.list());
+			this.quorum.confirm(pauses);
+			MemberList next = nextList(stored, replies);
+			publishChanges();
+			return (next != null) ? replace(version, next) : done();
+		});
+	}
+
+	private static boolean isKnownToAllMembers(MemberListView own, List<MemberListView> replies) {
+		return own.required()
+			.stream()
+			.allMatch((member) -> member.equals(own.node()) || replies.stream()
+				.anyMatch((reply) -> reply.node().equals(member) && reply.list().version() == own.list().version()));
+	}
+
+	private @Nullable MemberList nextList(Stored stored, List<MemberListView> replies) {
+		Cluster cluster = this.nodes.cluster();
+		if (mayAdopt() && !stored.list().members().isEmpty() && stored.age().compareTo(this.quorum.expiry()) < 0) {
+			this.quorum.adopted();
+		}
+		MemberListView own = this.quorum.view();
+		if (own.list().version() != stored.list().version()
+				|| (!own.hasLeft(own.node()) && isPremature(own, cluster))) {
+			return null;
+		}
+		Map<HubNode, MemberListView> side = new LinkedHashMap<>(Map.of(own.node(), own));
+		replies.stream().filter((reply) -> own.reaches(reply.node())).forEach((reply) -> side.put(reply.node(), reply));
+		// After an outage of the database, the members get the time to renew the
+		// heartbeat
+		Long outage = this.lastOutage;
+		Duration silence = (outage != null)
+				? Collections.min(List.of(stored.age(), Duration.ofNanos(this.context.now() - outage))) : stored.age();
+		return new RollCall(own, side, this.quorum.expiry()).nextList(silence.isNegative() ? Duration.ZERO : silence,
+				this.resetting);
+	}
+
+	/**
+	 * Return whether this node should learn more about the cluster first. A member that
+	 * has not announced itself yet may be a missing node that has returned.
+	 */
+	private boolean isPremature(MemberListView own, Cluster cluster) {
+		if (own.adopting()) {
+			return !mayAdopt() || !cluster.quorum() || !cluster.complete();
+		}
+		return !own.hasAllMembers() && !cluster.complete()
+				&& (!own.established() || this.quorum.incompleteFor().compareTo(ROLL_CALL_TIMEOUT) < 0);
+	}
+
+	private CompletionStage<Void> replace(long expected, MemberList next) {
+		return observe(this.store.replace(this.context.hubId(), expected, next.version(), next.toText()))
+			.thenAccept((replaced) -> {
+				if (replaced) {
+					this.quorum.learn(next);
+					rollCall();
+				}
+				this.rounds.trigger();
+			});
+	}
+
+	private <T> CompletionStage<T> observe(CompletionStage<T> request) {
+		return TimeLimit.withTimeout(this.context, request, STORE_TIMEOUT, () -> {
+			throw new ProcessUnavailableException(this.context.hubId(), null,
+					"The database has not replied within " + STORE_TIMEOUT.toSeconds() + " s");
+		}).whenCompleteAsync((result, failure) -> {
+			if (failure == null) {
+				this.quorum.storeReplied();
+			}
+			else {
+				if (this.quorum.storeFailure() != null) {
+					this.lastOutage = this.context.now();
+				}
+				this.quorum.storeFailed(ErrorText.message(FailureCode.unwrap(failure)));
+			}
+		}, this.context.background());
+	}
+
+	private void publishChanges() {
+		MemberListView view = this.quorum.view();
+		if (this.running && !view.equals(this.lastView)) {
+			this.lastView = view;
+			this.nodes.refresh();
+		}
+	}
+
+	private static CompletionStage<Void> done() {
+		return CompletableFuture.completedStage(null);
+	}
+
+	private record Stored(MemberList list, Duration age) {
+	}
+
+}

@@ -1,0 +1,124 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.view;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.HubNode;
+
+/**
+ * The nodes that have just replied to this node, from which follows how this node may
+ * change the member list.
+ *
+ * @param own the view of this node, which has the newest list
+ * @param side the views of the nodes that have replied, including this node
+ * @param expiry how long a list must have had no heartbeat before any node may replace it
+ */
+record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration expiry) {
+
+	/**
+	 * How long a list must have had no heartbeat before a minority of its members may
+	 * replace it.
+	 */
+	private static final Duration MINORITY_DELAY = Duration.ofSeconds(3);
+
+	/**
+	 * Return the list that should follow the current one.
+	 * @param silence how long the list has had no heartbeat
+	 * @param reset whether an operator has declared the absent nodes gone
+	 * @return the list, or {@code null} if this node must not change the list now
+	 */
+	@Nullable MemberList nextList(Duration silence, boolean reset) {
+		MemberList list = this.own.list();
+		MemberList next;
+		if (this.own.hasLeft(this.own.node())) {
+			next = list.with(this.own.required(), this::synchronizedAt);
+		}
+		else if (this.own.adopting()) {
+			next = list.nextGeneration(members());
+		}
+		else if (silence.compareTo(delay()) < 0 || (!this.own.hasAllMembers() && anyView(MemberListView::adopting))) {
+			return null;
+		}
+		else {
+			next = list.with(members(), this::synchronizedAt);
+			if (next.inSync().isEmpty() || (!next.awaited().isEmpty() && (reset || isNewCluster()))) {
+				next = list.nextGeneration(members());
+			}
+		}
+		return next.hasSameContent(list) ? null : next;
+	}
+
+	/**
+	 * Return how long the list must have had no heartbeat. Only a side with all members
+	 * renews the heartbeat, so a minority also waits for a majority that has not noticed
+	 * the partition yet.
+	 */
+	private Duration delay() {
+		if (this.own.missing().isEmpty()) {
+			return Duration.ZERO;
+		}
+		List<HubNode> required = this.own.required();
+		List<HubNode> present = required.stream().filter(this.side::containsKey).toList();
+		if (!present.contains(this.own.node())
+				|| (required.stream().anyMatch(this::isInSync) && present.stream().noneMatch(this::isInSync))) {
+			return this.expiry;
+		}
+		return (2 * present.size() >= required.size()) ? Duration.ZERO : MINORITY_DELAY;
+	}
+
+	/**
+	 * Return the reachable members, and the other nodes that are connected to all of them
+	 * in both directions.
+	 */
+	private List<HubNode> members() {
+		List<HubNode> members = new ArrayList<>(this.own.required());
+		members.removeAll(this.own.missing());
+		for (HubNode node : this.side.keySet()) {
+			if (!members.contains(node) && !this.own.hasLeft(node)
+					&& members.stream().allMatch((member) -> reaches(node, member) && reaches(member, node))) {
+				members.add(node);
+			}
+		}
+		return members;
+	}
+
+	/**
+	 * Return whether no node of this side has replicated state that could be outdated, or
+	 * has reason to wait for another node.
+	 */
+	private boolean isNewCluster() {
+		if (this.own.list().inSync().stream().allMatch(this.own::hasLeft)) {
+			return !anyView((view) -> view.synchronizedAt() > 0);
+		}
+		return this.own.missing().equals(this.own.required()) && !anyView(MemberListView::established);
+	}
+
+	private boolean anyView(Predicate<MemberListView> condition) {
+		return this.side.values().stream().filter((view) -> !this.own.hasLeft(view.node())).anyMatch(condition);
+	}
+
+	private boolean reaches(HubNode node, HubNode other) {
+		MemberListView view = this.side.get(node);
+		return view != null && view.reaches(other);
+	}
+
+	private boolean isInSync(HubNode node) {
+		return this.own.list().isInSync(node, synchronizedAt(node));
+	}
+
+	private long synchronizedAt(HubNode node) {
+		MemberListView view = this.side.get(node);
+		return (view != null) ? view.synchronizedAt() : 0;
+	}
+
+}

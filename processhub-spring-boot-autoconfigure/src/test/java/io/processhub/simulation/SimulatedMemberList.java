@@ -1,0 +1,207 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.simulation;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import io.processhub.cluster.MemberListRow;
+import io.processhub.cluster.MemberListStore;
+
+/**
+ * The member list of {@code store-quorum} in a database whose requests fail, lose their
+ * replies and take effect late. The database is at times unavailable to one member or to
+ * all.
+ */
+class SimulatedMemberList extends MemberListRow {
+
+	private static final double FAILURES = 0.02;
+
+	private static final double FAILED_REPLACEMENTS = 0.1;
+
+	/**
+	 * How long a member may work after it has lost a listed member: the detection time,
+	 * and the grace period on a slow clock.
+	 */
+	private static final long DETECTION_MILLIS = StrategiesPlan.SILENCE_MILLIS + 3500;
+
+	private static final long EXPIRY_MILLIS = 10_000;
+
+	private static final long REPAIR_MILLIS = 3000;
+
+	private final SimulatedCluster cluster;
+
+	private final SimulatedWorld world;
+
+	private final RandomStream random;
+
+	private final Map<String, SimulatedMember> nodes = new HashMap<>();
+
+	private final Map<SimulatedMember, Long> lastComplete = new HashMap<>();
+
+	private final Map<SimulatedMember, Long> lastReply = new HashMap<>();
+
+	private final Set<SimulatedMember> withOnlyCopy = new HashSet<>();
+
+	private Predicate<SimulatedMember> disconnected = (member) -> false;
+
+	private long lastOutage = Long.MIN_VALUE;
+
+	private long lastExpiry = Long.MIN_VALUE;
+
+	SimulatedMemberList(SimulatedCluster cluster) {
+		super(cluster.world()::millis);
+		this.cluster = cluster;
+		this.world = cluster.world();
+		this.random = this.world.random(Concern.STORE);
+	}
+
+	MemberListStore storeOf(SimulatedMember member) {
+		return through((request) -> this.world.at(latency(), () -> serve(member, request)));
+	}
+
+	long latency() {
+		return this.random.nanosBetween(300, 20_000);
+	}
+
+	private void serve(SimulatedMember member, Request<?> request) {
+		if (this.disconnected.test(member)) {
+			member.later(this.random.nanosBetween(300, 5_000_000), request::fail);
+		}
+		else if (this.random.chance(request.replacing() ? FAILED_REPLACEMENTS : FAILURES)) {
+			member.later(latency(), request::fail);
+			if (this.random.chance(0.7)) {
+				this.world.at(this.random.between(0, this.random.chance(0.5) ? 1 : 8_000_000), request::execute);
+			}
+		}
+		else {
+			this.lastReply.put(member, this.world.millis());
+			member.later(latency(), request.execute());
+		}
+	}
+
+	@Override
+	public boolean replace(long expected, long version, String members) {
+		boolean expired = super.read().age().toMillis() >= EXPIRY_MILLIS;
+		if (!super.replace(expected, version, members)) {
+			return false;
+		}
+		this.cluster.note("member list %d: %s".formatted(version,
+				members.replaceAll(" \\p{XDigit}{16}", "").replace("\n", ", ")));
+		if (expired) {
+			this.lastExpiry = this.world.millis();
+		}
+		recordOnlyCopy();
+		return true;
+	}
+
+	void started(SimulatedMember member, String nodeId) {
+		this.nodes.put(nodeId, member);
+	}
+
+	/**
+	 * Make the database unavailable now and then, until the given time.
+	 */
+	void failUntil(long end) {
+		this.world.at(this.random.between(1_000_000, 30_000_000), () -> {
+			Duration length = this.random.between(500_000, 20_000_000);
+			List<SimulatedMember> members = this.cluster.members();
+			if (this.world.millis() + length.toMillis() < end && !members.isEmpty()) {
+				SimulatedMember only = this.random.chance(0.5) ? members.get(this.random.nextInt(members.size()))
+						: null;
+				this.cluster.note("the member list is unavailable to %s for %d ms"
+					.formatted((only != null) ? only.name() : "all", length.toMillis()));
+				this.disconnected = (member) -> only == null || member == only;
+				this.lastOutage = this.world.millis() + length.toMillis();
+				this.world.at(length, () -> {
+					this.disconnected = (member) -> false;
+					failUntil(end);
+				});
+			}
+		});
+	}
+
+	/**
+	 * Sample the condition of the cluster. To be called several times per second.
+	 */
+	void observe() {
+		for (SimulatedMember member : this.cluster.members()) {
+			if (hasAllMembers(member)) {
+				this.lastComplete.put(member, this.world.millis());
+			}
+		}
+		if (this.cluster.calmMillis() >= REPAIR_MILLIS) {
+			this.withOnlyCopy.clear();
+		}
+		recordOnlyCopy();
+	}
+
+	private void recordOnlyCopy() {
+		List<SimulatedMember> inSync = find(inSyncIds()).filter((member) -> member.isAlive() && !member.isLeaving())
+			.toList();
+		if (inSync.size() == 1) {
+			this.withOnlyCopy.addAll(inSync);
+		}
+	}
+
+	private Stream<SimulatedMember> find(List<String> ids) {
+		return ids.stream().map(this.nodes::get);
+	}
+
+	private boolean hasAllMembers(SimulatedMember member) {
+		List<SimulatedMember> heard = this.cluster.heard(member);
+		return find(memberIds())
+			.allMatch((other) -> other.isLeaving() || (heard.contains(other) && member.sees(other)));
+	}
+
+	/**
+	 * Return whether a member should have stopped working (I6). A member without the
+	 * database cannot know that its list has expired, which is a documented limit.
+	 */
+	boolean isExcluded(SimulatedMember member) {
+		long now = this.world.millis();
+		if (hasAllMembers(member) || (isUnavailable() && this.lastReply.getOrDefault(member, 0L) < this.lastExpiry)) {
+			this.lastComplete.put(member, now);
+		}
+		return now - this.lastComplete.getOrDefault(member, now) > DETECTION_MILLIS;
+	}
+
+	/**
+	 * Return whether there is an outage, or requests that were made in one may be
+	 * pending.
+	 */
+	private boolean isUnavailable() {
+		return this.lastOutage > this.world.millis() - 7000;
+	}
+
+	/**
+	 * Return whether a member has worked alone, and its state may not have been copied
+	 * since.
+	 */
+	boolean mayHaveOnlyCopy(SimulatedMember member) {
+		return this.withOnlyCopy.contains(member);
+	}
+
+	/**
+	 * Return whether the connected members may lack a quorum: members have crashed, and
+	 * the others are a minority or cannot ask the database.
+	 */
+	boolean mayLackQuorum() {
+		long gone = find(memberIds()).filter((member) -> !member.isAlive()).count();
+		return gone > 0 && (isUnavailable() || 2 * gone > memberIds().size());
+	}
+
+	boolean hasLostAllNodesInSync() {
+		return !inSyncIds().isEmpty() && find(inSyncIds()).noneMatch(SimulatedMember::isAlive);
+	}
+
+}

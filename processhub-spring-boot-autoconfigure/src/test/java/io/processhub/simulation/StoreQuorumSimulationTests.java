@@ -1,0 +1,162 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.simulation;
+
+import java.util.Comparator;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import io.processhub.annotation.Durability;
+
+/**
+ * Simulates {@code store-quorum} under overlapping partitions, pauses, node losses and
+ * failures of the database.
+ */
+@Tag("integration")
+@Tag("simulation")
+class StoreQuorumSimulationTests {
+
+	private static final int SEEDS = 3;
+
+	@BeforeAll
+	static void keepQuiet() {
+		SimulationTests.keepQuiet();
+	}
+
+	@AfterAll
+	static void speakAgain() {
+		SimulationTests.speakAgain();
+	}
+
+	@ParameterizedTest(name = "{0}, {1} nodes")
+	@CsvSource({ "CLUSTER, 2", "CLUSTER, 3", "CLUSTER, 4", "STORE, 2", "STORE, 3" })
+	void acknowledgedChangesSurvive(Durability durability, int nodes) {
+		StoreQuorumPlan plan = new StoreQuorumPlan(durability, nodes);
+		QuorumSimulationTests.assertStrictly(plan.toString(), plan, SEEDS);
+	}
+
+	@Test
+	void acknowledgedChangesSurviveWhileNodesComeAndGo() {
+		QuorumSimulationTests.assertStrictly("CLUSTER, a changing number of nodes, StoreQuorum", new ChurnPlan(),
+				SEEDS);
+	}
+
+	@Test
+	void acknowledgedChangesSurviveAPauseOfTheWinner() {
+		QuorumSimulationTests.assertStrictly("CLUSTER, a long pause in a partition, StoreQuorum",
+				new FrozenSidePlan(SimulatedMemberList::new), SEEDS);
+	}
+
+	@Test
+	void listThatIsReplacedWithoutComparisonIsFound() {
+		PlantedBugTests.assertFound("D9", new FrozenSidePlan((cluster) -> new SimulatedMemberList(cluster) {
+
+			@Override
+			long latency() {
+				// Both sides read the list before one has replaced it
+				return 10 * super.latency();
+			}
+
+			@Override
+			public boolean replace(long expected, long version, String members) {
+				return super.replace(read().version(), version, members);
+			}
+
+		}));
+	}
+
+	@Test
+	void heartbeatThatIgnoresTheVersionIsFound() {
+		PlantedBugTests.assertFound("I6", new FrozenSidePlan((cluster) -> new SimulatedMemberList(cluster) {
+
+			@Override
+			public boolean heartbeat(long version) {
+				return super.heartbeat(read().version());
+			}
+
+		}));
+	}
+
+	@Test
+	void excludedNodeThatContinuesFromItsOlderCopyIsFound() {
+		PlantedBugTests.assertFound("D9", new FrozenSidePlan((cluster) -> new SimulatedMemberList(cluster) {
+
+			@Override
+			public boolean replace(long expected, long version, String members) {
+				return super.replace(expected, version,
+						members.replaceAll("\nin-sync .*", "").replaceAll("member (.*)", "$0\nin-sync $1"));
+			}
+
+		}));
+	}
+
+	/**
+	 * Two nodes are partitioned, and one of them then pauses for longer than the list
+	 * takes to expire.
+	 */
+	static class FrozenSidePlan extends StoreQuorumPlan {
+
+		private final Function<SimulatedCluster, SimulatedMemberList> memberList;
+
+		FrozenSidePlan(Function<SimulatedCluster, SimulatedMemberList> memberList) {
+			super(Durability.CLUSTER, 2);
+			this.memberList = memberList;
+		}
+
+		@Override
+		SimulatedMemberList memberList(SimulatedCluster cluster) {
+			return this.memberList.apply(cluster);
+		}
+
+		@Override
+		int maxLateness() {
+			return 100_000;
+		}
+
+		@Override
+		Course course(long seed) {
+			Course course = super.course(seed);
+			return course.with(Stream
+				.concat(course.actions().stream().filter((action) -> !action.kind().isFault()),
+						Stream.of(new Action(5000, Action.Kind.SPLIT, 0, 0, 45_000),
+								new Action(15_000, Action.Kind.PAUSE, Math.floorMod(seed, 2), 0, 20_000)))
+				.sorted(Comparator.comparingInt(Action::millis))
+				.toList());
+		}
+
+	}
+
+	static class ChurnPlan extends StoreQuorumPlan {
+
+		ChurnPlan() {
+			super(Durability.CLUSTER, 3);
+		}
+
+		@Override
+		Course course(long seed) {
+			return Course.churn(seed);
+		}
+
+		@Override
+		boolean hasFixedNodes() {
+			return false;
+		}
+
+		@Override
+		boolean isConnected() {
+			return true;
+		}
+
+	}
+
+}
