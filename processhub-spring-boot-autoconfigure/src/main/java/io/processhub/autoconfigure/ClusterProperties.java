@@ -34,10 +34,13 @@ import io.processhub.cluster.tls.TlsMode;
  * without a port.
  * @param networkInterface IPv4 or IPv6 address to listen on, which may have wildcards
  * such as '10.3.*.*'. By default the loopback address, the primary address of the pod
- * with 'kubernetes' discovery, and any address with 'multicast' discovery.
+ * with 'kubernetes' discovery, the address from which the database is reached with 'jdbc'
+ * discovery, and any address with 'multicast' discovery.
  * @param members Hosts to search for other members, as 'host' or 'host:port'. A host name
- * may resolve to several addresses. By default the address of this node.
- * @param discovery How members find each other. With 'none', this node runs standalone.
+ * may resolve to several addresses. By default the address of this node. With 'jdbc'
+ * discovery, only needed while other nodes use another discovery.
+ * @param discovery How members find each other. With 'jdbc', they register in the
+ * database of the JDBC store. With 'none', this node runs standalone.
  * @param kubernetes Service whose pods are the members, for 'kubernetes' discovery.
  * @param failureDetection When a member is considered dead.
  * @param deserialization Classes that may be read with Java serialization.

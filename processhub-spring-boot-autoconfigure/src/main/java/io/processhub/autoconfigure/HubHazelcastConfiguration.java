@@ -157,6 +157,8 @@ class HubHazelcastConfiguration {
 			HubExecutors executors, HubScheduler scheduler, ObjectProvider<HubMonitorFactory> monitors,
 			ObjectProvider<HubObservations> observations, Propagation propagation, ObjectProvider<ProcessStore> store,
 			ConfigurableListableBeanFactory beanFactory, ProcessHubProperties properties) {
+		// Validate the discovery even if beans are initialized lazily
+		beanFactory.getBeanProvider(NodeRegistration.class).getIfAvailable();
 		MemoryBudget memory = memoryBudget(properties.messages().memoryLimit());
 		boolean own = properties.cluster().ownInstance();
 		HazelcastInstance instance = own ? beanFactory.getBean(MEMBER, HazelcastInstance.class)
@@ -305,7 +307,8 @@ class HubHazelcastConfiguration {
 				applicationPackages(beanFactory),
 				ApplicationName.of(beanFactory, beanFactory.getBean(Environment.class)));
 		try {
-			Config config = HazelcastClusterConfig.create(settings);
+			Config config = HazelcastClusterConfig.create(settings,
+					beanFactory.getBeanProvider(NodeRegistration.class).getIfAvailable());
 			// Use the application's class loader, because messages are instances of
 			// application classes
 			config.setClassLoader(resourceLoader.getClassLoader());

@@ -12,6 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.autoconfigure.hazelcast.ApplicationHazelcast;
 import io.processhub.cluster.ClusterSettings.Discovery;
 import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.NodeTable;
@@ -23,7 +24,7 @@ import io.processhub.engine.HubEngineVersion;
 @Configuration(proxyBeanMethods = false)
 class JdbcDiscoveryConfiguration {
 
-	static final String REGISTRATION = "processHubNodeRegistration";
+	private static final String REGISTRATION = "processHubNodeRegistration";
 
 	private static final String DISCOVERY = "processhub.cluster.discovery";
 
@@ -37,6 +38,15 @@ class JdbcDiscoveryConfiguration {
 		if (properties.cluster().discovery() != Discovery.JDBC) {
 			return null;
 		}
+		if (!properties.cluster().ownInstance() && ApplicationHazelcast.isDefined(beanFactory)) {
+			throw new InvalidHubPropertyException(DISCOVERY,
+					("The property '%s' is 'jdbc', but the hubs would use the application's Hazelcast instance or "
+							+ "configuration, which has its own discovery.")
+						.formatted(DISCOVERY),
+					("Set 'processhub.cluster.own-instance' to true to give the hubs a member of their own, or remove '%s'.")
+						.formatted(DISCOVERY),
+					null);
+		}
 		NodeTable table = beanFactory.getBeanProvider(NodeTable.class).getIfAvailable();
 		if (table == null) {
 			throw new InvalidHubPropertyException(DISCOVERY,
@@ -47,6 +57,8 @@ class JdbcDiscoveryConfiguration {
 		for (String name : beanFactory.getBeanNamesForType(NodeTable.class, true, false)) {
 			beanFactory.registerDependentBean(name, REGISTRATION);
 		}
+		// Keep the row, and the connection to remove it, until the member has shut down
+		beanFactory.registerDependentBean(REGISTRATION, ApplicationHazelcast.HUB_MEMBER);
 		return new NodeRegistration(table, HubEngineVersion.PROTOCOL);
 	}
 

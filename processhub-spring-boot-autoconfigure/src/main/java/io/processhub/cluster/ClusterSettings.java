@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * host that is listed without a port
  * @param networkInterface the address to bind to, which may have wildcards such as
  * {@code 10.3.*.*}. If {@code null}, the member binds to the address of the pod with
- * Kubernetes discovery, to any address with multicast discovery, and to the loopback
- * address otherwise
+ * Kubernetes discovery, to the address that leads to the database with JDBC discovery, to
+ * any address with multicast discovery, and to the loopback address otherwise
  * @param members the hosts to search for other members, as {@code host} or
  * {@code host:port}; if empty, the ports of the loopback address are searched
  * @param discovery how members find each other

@@ -15,7 +15,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -44,6 +43,11 @@ public final class NodeRegistration implements AutoCloseable {
 	 */
 	public static final Duration STALE_AGE = Duration.ofSeconds(5);
 
+	/**
+	 * The time that a running node is given to resume its heartbeats.
+	 */
+	public static final Duration RECOVERY_TIME = Duration.ofSeconds(20);
+
 	static final Duration REMOVAL_AGE = Duration.ofSeconds(30);
 
 	private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
@@ -64,18 +68,17 @@ public final class NodeRegistration implements AutoCloseable {
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-	private final AtomicReference<CompletableFuture<Snapshot>> nextRead = new AtomicReference<>(
-			new CompletableFuture<>());
-
 	private final Semaphore readRequested = new Semaphore(0);
 
 	private final CountDownLatch closed = new CountDownLatch(1);
+
+	private volatile CompletableFuture<Snapshot> nextRead = new CompletableFuture<>();
 
 	private volatile @Nullable String certificate;
 
 	private volatile boolean joined;
 
-	private volatile Snapshot snapshot = new Snapshot(List.of(), Duration.ZERO);
+	private volatile Snapshot snapshot = new Snapshot(List.of(), Duration.ZERO, false);
 
 	private volatile @Nullable Thread thread;
 
@@ -139,6 +142,14 @@ public final class NodeRegistration implements AutoCloseable {
 		return this.snapshot.rows();
 	}
 
+	public Snapshot snapshot() {
+		return this.snapshot;
+	}
+
+	public @Nullable String databaseUrl() {
+		return this.table.url();
+	}
+
 	/**
 	 * Request a read that begins after this call. Concurrent requests share one read, and
 	 * reads are rate-limited. A request before the registration waits for it.
@@ -146,7 +157,7 @@ public final class NodeRegistration implements AutoCloseable {
 	 * the database is unavailable
 	 */
 	public CompletableFuture<Snapshot> refresh() {
-		CompletableFuture<Snapshot> read = this.nextRead.get().copy();
+		CompletableFuture<Snapshot> read = this.nextRead.copy();
 		this.readRequested.release();
 		return read;
 	}
@@ -188,8 +199,18 @@ public final class NodeRegistration implements AutoCloseable {
 	 * @param rows the rows, in the order of the table
 	 * @param availableFor how long this node has been writing heartbeats without an
 	 * interruption. Before that, other nodes may have been unable to write theirs
+	 * @param interrupted whether there has been such an interruption
 	 */
-	public record Snapshot(List<Row> rows, Duration availableFor) {
+	public record Snapshot(List<Row> rows, Duration availableFor, boolean interrupted) {
+
+		/**
+		 * Return whether the heartbeat of a row is recent, or may be stale only because
+		 * of a database outage.
+		 */
+		public boolean mayBeRunning(Row row) {
+			return row.age().compareTo(STALE_AGE) < 0
+					|| (this.interrupted && this.availableFor.compareTo(RECOVERY_TIME) < 0);
+		}
 
 	}
 
@@ -210,6 +231,8 @@ public final class NodeRegistration implements AutoCloseable {
 
 		private long availableSince = now();
 
+		private boolean interrupted;
+
 		private boolean failing;
 
 		private boolean removalFailed;
@@ -223,7 +246,9 @@ public final class NodeRegistration implements AutoCloseable {
 		public void run() {
 			try {
 				while (awaitNextRead()) {
-					update(NodeRegistration.this.nextRead.getAndSet(new CompletableFuture<>()));
+					CompletableFuture<Snapshot> result = NodeRegistration.this.nextRead;
+					NodeRegistration.this.nextRead = new CompletableFuture<>();
+					update(result);
 				}
 				this.table.remove(id());
 			}
@@ -234,7 +259,7 @@ public final class NodeRegistration implements AutoCloseable {
 				logger.debug("Could not remove the row of this node", ex);
 			}
 			finally {
-				NodeRegistration.this.nextRead.get()
+				NodeRegistration.this.nextRead
 					.completeExceptionally(new IllegalStateException("This node has left the cluster"));
 			}
 		}
@@ -280,7 +305,7 @@ public final class NodeRegistration implements AutoCloseable {
 				.filter((row) -> !nodes.containsKey(row.node().id()) && this.members.test(row.node().id()))
 				.forEach(rows::add);
 			detectInterruption();
-			Snapshot read = new Snapshot(List.copyOf(rows), since(this.availableSince));
+			Snapshot read = new Snapshot(List.copyOf(rows), since(this.availableSince), this.interrupted);
 			NodeRegistration.this.snapshot = read;
 			if (!nodesById(rows).equals(nodesById(previous))) {
 				NodeRegistration.this.listeners.forEach(Runnable::run);
@@ -304,6 +329,7 @@ public final class NodeRegistration implements AutoCloseable {
 		private void detectInterruption() {
 			if (this.failing || since(this.lastHeartbeat).compareTo(HEARTBEAT_INTERVAL.multipliedBy(3)) > 0) {
 				this.availableSince = now();
+				this.interrupted = true;
 			}
 		}
 

@@ -108,6 +108,8 @@ final class ArchitectureRules {
 			"CompactValueReader", "ConfiguredTypes", "InstanceSerialization", "SharedSchemas",
 			// Recovery from stalled joins, elections, merges and promotions
 			"JoinGuard", "MastershipWatchdog", "MemberRejoin", "MergePrecheck", "PromotionGuard",
+			// A join that never founds a second cluster
+			"NodeTableJoiner",
 			// TLS in the open-source edition
 			"TlsInbound", "TlsLink", "TlsMember", "TlsNodeContext", "TlsOutbound",
 			// Zones that a rolling deployment can introduce

@@ -11,6 +11,7 @@ import org.springframework.core.NestedExceptionUtils;
 
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.cluster.ClusterSettings;
+import io.processhub.cluster.hazelcast.discovery.HazelcastClusterJoinException;
 import io.processhub.cluster.hazelcast.discovery.HazelcastClusterKubernetesException;
 import io.processhub.cluster.hazelcast.discovery.HazelcastClusterVersionException;
 import io.processhub.context.HubConfigurationException;
@@ -27,6 +28,9 @@ public final class ClusterStartFailures {
 	public static RuntimeException translate(RuntimeException failure, ClusterSettings settings) {
 		if (failure instanceof HazelcastClusterKubernetesException access) {
 			return KubernetesFailures.explain(access);
+		}
+		if (failure instanceof HazelcastClusterJoinException join) {
+			return new HubConfigurationException("", String.valueOf(join.getMessage()), join.getAction(), join);
 		}
 		if (NestedExceptionUtils.getMostSpecificCause(failure) instanceof BindException) {
 			int last = settings.portAutoIncrement() ? settings.port() + settings.portCount() - 1 : settings.port();

@@ -19,6 +19,7 @@ import com.hazelcast.internal.cluster.Joiner;
 import com.hazelcast.internal.server.Server;
 import com.hazelcast.internal.server.tcp.LocalAddressRegistry;
 import com.hazelcast.internal.server.tcp.ServerSocketRegistry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Invokes the {@link Callback callbacks} in the configuration of a member while Hazelcast
@@ -43,6 +44,12 @@ public class MemberNodeContext extends DefaultNodeContext {
 	@Override
 	public Joiner createJoiner(Node node) {
 		callbacks(node).forEach((callback) -> callback.afterClusterServices(node));
+		for (Callback callback : callbacks(node)) {
+			Joiner joiner = callback.createJoiner(node);
+			if (joiner != null) {
+				return joiner;
+			}
+		}
 		return super.createJoiner(node);
 	}
 
@@ -63,9 +70,17 @@ public class MemberNodeContext extends DefaultNodeContext {
 	 */
 	public interface Callback extends LifecycleListener {
 
-		void beforeClusterServices(Node node);
+		default void beforeClusterServices(Node node) {
+		}
 
 		default void afterClusterServices(Node node) {
+		}
+
+		/**
+		 * Return a replacement for Hazelcast's joiner, or {@code null} to keep it.
+		 */
+		default @Nullable Joiner createJoiner(Node node) {
+			return null;
 		}
 
 		@Override

@@ -27,12 +27,14 @@ import org.springframework.util.ClassUtils;
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Detection;
 import io.processhub.cluster.ClusterSettings.Discovery;
+import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.hazelcast.HubObjects;
 import io.processhub.cluster.hazelcast.MemberAddresses;
 import io.processhub.cluster.hazelcast.discovery.JoinGuard;
 import io.processhub.cluster.hazelcast.discovery.KubernetesAccess;
 import io.processhub.cluster.hazelcast.discovery.KubernetesDiscovery;
 import io.processhub.cluster.hazelcast.discovery.MemberPortCheck;
+import io.processhub.cluster.hazelcast.discovery.NodeTableDiscovery;
 import io.processhub.cluster.hazelcast.discovery.OpenPortDiscovery;
 import io.processhub.cluster.hazelcast.discovery.PodAddress;
 
@@ -75,12 +77,24 @@ public final class HazelcastClusterConfig {
 	 * @throws IllegalArgumentException if settings contradict each other
 	 */
 	public static Config create(ClusterSettings settings) {
+		return create(settings, null);
+	}
+
+	/**
+	 * Create the configuration of a member that may use the node table.
+	 * @param registration the registration of the node with JDBC discovery, otherwise
+	 * {@code null}
+	 * @see #create(ClusterSettings)
+	 */
+	public static Config create(ClusterSettings settings, @Nullable NodeRegistration registration) {
+		Assert.state((registration != null) == (settings.discovery() == Discovery.JDBC),
+				"JDBC discovery, and no other, needs a registration");
 		Assert.hasText(settings.name(), "'name' must not be empty");
 		Config config = new Config();
 		config.setClusterName(settings.name());
 		disableUnusedFeatures(config);
 		rejectForeignMembers(config);
-		network(config, settings);
+		network(config, settings, registration);
 		detection(config, settings.detection());
 		operationTimeouts(config, settings.detection().maxNoHeartbeat());
 		threads(config, settings.threads());
@@ -142,7 +156,7 @@ public final class HazelcastClusterConfig {
 		config.getPartitionGroupConfig().setEnabled(true).setGroupType(MemberGroupType.PER_MEMBER);
 	}
 
-	private static void network(Config config, ClusterSettings settings) {
+	private static void network(Config config, ClusterSettings settings, @Nullable NodeRegistration registration) {
 		// Use the advanced network configuration, so that the port serves members but not
 		// Hazelcast clients. On a shared port, one hung member makes the I/O threads of
 		// the others spin instead of sending, and healthy members declare each other
@@ -153,7 +167,7 @@ public final class HazelcastClusterConfig {
 		endpoint.setPortAutoIncrement(settings.portAutoIncrement());
 		endpoint.setPortCount(settings.portCount());
 		network.setMemberEndpointConfig(endpoint);
-		String networkInterface = networkInterface(settings);
+		String networkInterface = networkInterface(settings, registration);
 		if (networkInterface != null) {
 			MemberAddresses.listen(config, endpoint, networkInterface);
 		}
@@ -176,9 +190,10 @@ public final class HazelcastClusterConfig {
 		join.getAutoDetectionConfig().setEnabled(false);
 		join.getMulticastConfig().setEnabled(settings.discovery() == Discovery.MULTICAST);
 		if (settings.discovery() == Discovery.TCP_IP) {
-			int ports = settings.portAutoIncrement() ? settings.portCount() : 1;
-			discover(config, new OpenPortDiscovery(settings.members(), settings.port(), ports,
-					settings.members().isEmpty() ? null : "processhub.cluster.members"));
+			discover(config, OpenPortDiscovery.ofMembers(settings));
+		}
+		else if (registration != null) {
+			discover(config, NodeTableDiscovery.create(config, settings, registration));
 		}
 		else if (settings.discovery() == Discovery.KUBERNETES) {
 			discover(config, KubernetesDiscovery.create(config, settings));
@@ -211,12 +226,16 @@ public final class HazelcastClusterConfig {
 		config.setProperty("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "1");
 	}
 
-	private static @Nullable String networkInterface(ClusterSettings settings) {
+	private static @Nullable String networkInterface(ClusterSettings settings,
+			@Nullable NodeRegistration registration) {
 		if (settings.networkInterface() != null) {
 			return settings.networkInterface();
 		}
 		if (settings.discovery() == Discovery.KUBERNETES || settings.discovery() == Discovery.MULTICAST) {
 			return null;
+		}
+		if (registration != null && settings.members().stream().noneMatch(HazelcastClusterConfig::isLoopback)) {
+			return NodeTableDiscovery.listenAddress(registration);
 		}
 		for (String member : settings.members()) {
 			Assert.isTrue(isLoopback(member),

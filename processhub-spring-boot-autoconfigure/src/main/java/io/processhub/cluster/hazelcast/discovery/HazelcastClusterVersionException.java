@@ -26,10 +26,10 @@ public class HazelcastClusterVersionException extends ProcessHubException {
 	 * {@code null} if it is not known
 	 * @param memberVersion the version of the rejected member, such as 5.7.0
 	 * @param clusterVersion the version of the cluster, such as 5.5
-	 * @param cause the exception that Hazelcast has thrown
+	 * @param cause the exception that Hazelcast has thrown, if any
 	 */
 	public HazelcastClusterVersionException(String clusterName, @Nullable String address, String memberVersion,
-			String clusterVersion, Throwable cause) {
+			String clusterVersion, @Nullable Throwable cause) {
 		super("", null,
 				"This node has Hazelcast %s, but the cluster '%s'%s has Hazelcast %s, and lets no other minor version in."
 					.formatted(memberVersion, clusterName, (address != null) ? " at " + address : "", clusterVersion),

@@ -58,6 +58,9 @@ public final class JoinProgress implements HazelcastInstanceAware, LifecycleList
 		if (oldest != null) {
 			return "the oldest member of the cluster, at %s, to accept it".formatted(MemberAddresses.format(oldest));
 		}
+		if (cluster.getNodeEngine().getNode().getJoiner() instanceof NodeTableJoiner joiner) {
+			return joiner.describe();
+		}
 		List<Address> open = OpenPortDiscovery.of(instance.getConfig())
 			.stream()
 			.flatMap((discovery) -> discovery.openAddresses(cluster.getThisAddress()).stream())

@@ -5,11 +5,14 @@
 
 package io.processhub.cluster.hazelcast.discovery;
 
+import java.util.Objects;
 import java.util.logging.Level;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import com.hazelcast.cluster.Address;
+import com.hazelcast.config.Config;
+import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
@@ -39,6 +42,8 @@ public final class JoinRejectionDetector implements HazelcastInstanceAware, Life
 
 	private volatile @Nullable Versions versions;
 
+	private volatile @Nullable RuntimeException abortCause;
+
 	/**
 	 * Create a new {@code JoinRejectionDetector}.
 	 * @param listener called on a Hazelcast thread when the join is rejected, before the
@@ -49,14 +54,29 @@ public final class JoinRejectionDetector implements HazelcastInstanceAware, Life
 	}
 
 	/**
+	 * Record why the member with the given configuration has aborted its join. Hazelcast
+	 * would only log an exception that its joiner throws.
+	 */
+	static void abort(Config config, RuntimeException cause) {
+		for (ListenerConfig candidate : config.getListenerConfigs()) {
+			if (candidate.getImplementation() instanceof JoinRejectionDetector detector) {
+				detector.abortCause = cause;
+				detector.listener.run();
+				return;
+			}
+		}
+		throw cause;
+	}
+
+	/**
 	 * Translate a startup failure of Hazelcast.
 	 * @return a version exception if the join was rejected because of the version,
-	 * otherwise the given exception
+	 * otherwise the cause of an aborted join, or else the given exception
 	 */
 	public RuntimeException explain(IllegalStateException failure) {
 		Versions found = this.versions;
 		return (found != null) ? new HazelcastClusterVersionException(found.clusterName(), found.address(),
-				found.member(), found.cluster(), failure) : failure;
+				found.member(), found.cluster(), failure) : Objects.requireNonNullElse(this.abortCause, failure);
 	}
 
 	// Hazelcast calls this method before the member joins

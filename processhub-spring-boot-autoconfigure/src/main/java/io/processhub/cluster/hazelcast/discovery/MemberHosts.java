@@ -59,6 +59,13 @@ final class MemberHosts {
 	}
 
 	/**
+	 * Return a list that has no candidates.
+	 */
+	static MemberHosts none() {
+		return new MemberHosts(List.of(), 0, 0, (name) -> new InetAddress[0]);
+	}
+
+	/**
 	 * Return the addresses at which members may listen. May block during name resolution.
 	 * @param own the address of this member, which is searched if no hosts are configured
 	 * @return the addresses, grouped by host

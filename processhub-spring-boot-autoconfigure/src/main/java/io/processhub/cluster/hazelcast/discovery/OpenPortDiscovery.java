@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Supplier;
 
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Cluster;
@@ -32,6 +33,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.hazelcast.MemberAddresses;
 
 /**
@@ -53,6 +55,8 @@ public final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	private static final Duration OPEN_PORT_TTL = Duration.ofSeconds(60);
 
 	private final MemberHosts hosts;
+
+	private final Supplier<List<Address>> registered;
 
 	private final ConcurrentMap<Address, Cluster> clusters = new ConcurrentHashMap<>();
 
@@ -78,8 +82,33 @@ public final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 	}
 
 	OpenPortDiscovery(MemberHosts hosts, @Nullable String property) {
+		this(hosts, property, List::of);
+	}
+
+	private OpenPortDiscovery(MemberHosts hosts, @Nullable String property, Supplier<List<Address>> registered) {
 		this.hosts = hosts;
 		this.property = property;
+		this.registered = registered;
+	}
+
+	/**
+	 * Create a discovery for the members that the settings list.
+	 */
+	public static OpenPortDiscovery ofMembers(ClusterSettings settings) {
+		return new OpenPortDiscovery(settings.members(), settings.port(),
+				settings.portAutoIncrement() ? settings.portCount() : 1,
+				settings.members().isEmpty() ? null : "processhub.cluster.members");
+	}
+
+	/**
+	 * Return a discovery that also searches the addresses of the node table.
+	 */
+	OpenPortDiscovery with(Supplier<List<Address>> registered) {
+		return new OpenPortDiscovery(this.hosts, this.property, registered);
+	}
+
+	Set<Address> configuredAddresses(Address local) {
+		return this.hosts.candidates(local.getHost());
 	}
 
 	/**
@@ -153,7 +182,7 @@ public final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 		return this.hosts.names() instanceof KubernetesPods;
 	}
 
-	private static boolean mayBelongTo(String cluster, Address address) {
+	static boolean mayBelongTo(String cluster, Address address) {
 		PortLabel.Owner owner = PortLabel.read(address.getPort());
 		return owner == null || owner.cluster().equals(cluster);
 	}
@@ -247,6 +276,7 @@ public final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 		public Iterable<DiscoveryNode> discoverNodes() {
 			String host = (this.local != null) ? this.local.getHost() : MemberAddresses.LOOPBACK;
 			Set<Address> candidates = OpenPortDiscovery.this.hosts.candidates(host);
+			candidates.addAll(OpenPortDiscovery.this.registered.get());
 			if (this.local != null) {
 				candidates.remove(this.local);
 				Cluster cluster = OpenPortDiscovery.this.clusters.get(this.local);

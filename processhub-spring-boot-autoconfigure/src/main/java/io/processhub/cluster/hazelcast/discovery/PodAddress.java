@@ -41,14 +41,19 @@ public final class PodAddress {
 	 * can reach, Hazelcast chooses a non-loopback address itself.
 	 */
 	public static void bind(Config config, EndpointConfig endpoint) {
+		InetAddress address = find();
+		if (address != null) {
+			MemberAddresses.listen(config, endpoint, address.getHostAddress());
+		}
+	}
+
+	static @Nullable InetAddress find() {
 		try {
-			InetAddress address = find(HOSTS, InetAddress.getLocalHost());
-			if (address != null) {
-				MemberAddresses.listen(config, endpoint, address.getHostAddress());
-			}
+			return find(HOSTS, InetAddress.getLocalHost());
 		}
 		catch (IOException ex) {
 			logger.debug("The host name has no address", ex);
+			return null;
 		}
 	}
 

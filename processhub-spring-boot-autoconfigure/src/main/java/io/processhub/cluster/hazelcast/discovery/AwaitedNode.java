@@ -1,0 +1,78 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.discovery;
+
+import com.hazelcast.cluster.Address;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.cluster.NodeTable.Node;
+import io.processhub.cluster.hazelcast.MemberAddresses;
+
+/**
+ * A node that prevents a starting node from founding a cluster.
+ *
+ * @param address the address of the node
+ * @param node the content of its row, or {@code null} if the address is from the
+ * configuration
+ * @param reason why the starting node is waiting
+ */
+record AwaitedNode(Address address, @Nullable Node node, Reason reason) {
+
+	private static final String NETWORK_REMEDY = "Allow connections between all nodes on the cluster port, and set "
+			+ "'processhub.cluster.interface' if a node listens on an address that the others cannot reach. If the nodes "
+			+ "should form separate clusters, give each cluster its own database.";
+
+	String describe() {
+		return "%s at %s, which %s".formatted((this.node != null) ? "node '" + this.node.name() + "'" : "the member",
+				MemberAddresses.format(this.address), this.reason.description);
+	}
+
+	/**
+	 * The reasons to wait for a node, each with its remedy.
+	 */
+	enum Reason {
+
+		JOINABLE("is running and reachable, but has not accepted this node",
+				"Check that the other node can connect to this one, and that 'processhub.cluster.name' and the "
+						+ "properties under 'processhub.cluster.ssl' match."),
+
+		UNREGISTERED("has no row in the node table and has not accepted this node",
+				"While some nodes use another discovery and plain text, set 'processhub.cluster.ssl.mode' to 'prefer'. "
+						+ "If another program listens there, remove the address from the configured members."),
+
+		REFUSED("has a recent heartbeat, but connections to it are refused or have no route", NETWORK_REMEDY),
+
+		TIMED_OUT("has a recent heartbeat, but connections to it time out", NETWORK_REMEDY),
+
+		SAME_ADDRESS("has a recent heartbeat, but uses the address of this node on another machine or network",
+				"Set 'processhub.cluster.interface' on each node to an address that the other nodes can reach."),
+
+		OTHER_VERSION("has another minor version of Hazelcast", "Use the same minor version on all nodes."),
+
+		SUSPENDED("has stopped its heartbeats, but still accepts connections",
+				"The other node may be suspended, or may have lost the database. Resume or stop that node, or wait until "
+						+ "this node continues without it."),
+
+		UNCERTAIN("may still be running", "Check that the database is available without interruptions."),
+
+		STARTING("has started earlier and has no cluster yet", "See the log of the other node.");
+
+		private final String description;
+
+		private final String remedy;
+
+		Reason(String description, String remedy) {
+			this.description = description;
+			this.remedy = remedy;
+		}
+
+		String remedy() {
+			return this.remedy;
+		}
+
+	}
+
+}

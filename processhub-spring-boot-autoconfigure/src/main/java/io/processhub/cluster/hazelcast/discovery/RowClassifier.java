@@ -1,0 +1,172 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.cluster.hazelcast.discovery;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import com.hazelcast.cluster.Address;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.cluster.NodeRegistration;
+import io.processhub.cluster.NodeRegistration.Snapshot;
+import io.processhub.cluster.NodeTable.Row;
+import io.processhub.cluster.hazelcast.discovery.AwaitedNode.Reason;
+import io.processhub.cluster.hazelcast.discovery.PortMonitor.State;
+
+/**
+ * Decides for which rows of the node table a starting node must wait. A node counts as
+ * dead only if its heartbeat is stale and its port is closed. Neither is sufficient
+ * alone: a database outage stops the heartbeats of running nodes, and a firewall hides
+ * their ports.
+ */
+final class RowClassifier {
+
+	private static final Log logger = LogFactory.getLog(RowClassifier.class);
+
+	private final String localId;
+
+	private final Ports ports;
+
+	private final Duration suspensionTimeout;
+
+	private final Map<String, Observation> observations = new HashMap<>();
+
+	/**
+	 * Create a new {@code RowClassifier}.
+	 * @param suspensionTimeout how long to wait for a node that has a stale heartbeat and
+	 * an open port
+	 */
+	RowClassifier(String localId, Ports ports, Duration suspensionTimeout) {
+		this.localId = localId;
+		this.ports = ports;
+		this.suspensionTimeout = suspensionTimeout;
+	}
+
+	static boolean isRecent(Row row) {
+		return row.age().compareTo(NodeRegistration.STALE_AGE) < 0;
+	}
+
+	/**
+	 * Return the nodes to wait for.
+	 * @param table a current read of the table
+	 * @param elapsed the time since the registration of this node
+	 * @throws IllegalStateException if the row of this node is missing
+	 */
+	List<AwaitedNode> classify(Snapshot table, Duration elapsed) {
+		Row local = table.rows()
+			.stream()
+			.filter((row) -> row.node().id().equals(this.localId))
+			.findFirst()
+			.orElseThrow(() -> new IllegalStateException("The row that this node has written is missing"));
+		List<AwaitedNode> awaited = new ArrayList<>();
+		for (Row row : table.rows()) {
+			for (Address address : row.equals(local) ? List.<Address>of() : NodeTableDiscovery.addresses(row)) {
+				Observation seen = this.observations.computeIfAbsent(row.node().id(), (id) -> new Observation(elapsed));
+				Reason reason;
+				if (!row.node().joined()) {
+					boolean earlier = table.rows().indexOf(row) < table.rows().indexOf(local);
+					reason = (earlier && isRecent(row)) ? Reason.STARTING : null;
+				}
+				else if (isRecent(row)) {
+					seen.lastRecent = elapsed;
+					reason = classifyRecent(row, address, local, seen);
+				}
+				else {
+					reason = classifyStale(row, address, table, seen, elapsed);
+				}
+				if (reason != null) {
+					awaited.add(new AwaitedNode(address, row.node(), reason));
+				}
+			}
+		}
+		return awaited;
+	}
+
+	private Reason classifyRecent(Row row, Address address, Row local, Observation seen) {
+		if (!minorVersion(row.node().hazelcastVersion()).equals(minorVersion(local.node().hazelcastVersion()))) {
+			return seen.wasRunning() ? Reason.OTHER_VERSION : Reason.UNCERTAIN;
+		}
+		if (row.node().addresses().equals(local.node().addresses())) {
+			return Reason.SAME_ADDRESS;
+		}
+		return switch (this.ports.state(address)) {
+			case SILENT, ACTIVE -> Reason.JOINABLE;
+			case REFUSED -> Reason.REFUSED;
+			case TIMED_OUT -> Reason.TIMED_OUT;
+			case UNKNOWN -> Reason.UNCERTAIN;
+		};
+	}
+
+	private @Nullable Reason classifyStale(Row row, Address address, Snapshot table, Observation seen,
+			Duration elapsed) {
+		boolean reused = table.rows()
+			.stream()
+			.anyMatch((other) -> isRecent(other) && other.node().addresses().equals(row.node().addresses()));
+		State port = reused ? State.REFUSED : this.ports.state(address);
+		if (port.isOpen() && !this.ports.isOtherProgram(address)) {
+			if (elapsed.minus(seen.lastRecent).compareTo(this.suspensionTimeout) < 0) {
+				return Reason.SUSPENDED;
+			}
+			if (!seen.abandoned) {
+				seen.abandoned = true;
+				logger.warn("After %d s, this node stops waiting for %s".formatted(this.suspensionTimeout.toSeconds(),
+						new AwaitedNode(address, row.node(), Reason.SUSPENDED).describe()));
+			}
+		}
+		boolean paused = seen.wasRunning() && row.age().compareTo(NodeRegistration.RECOVERY_TIME) < 0;
+		return (port == State.UNKNOWN || table.mayBeRunning(row) || paused) ? Reason.UNCERTAIN : null;
+	}
+
+	static String minorVersion(String version) {
+		return version.replaceFirst("^(\\d+\\.\\d+).*", "$1");
+	}
+
+	/**
+	 * Provides the state of the ports of other nodes.
+	 */
+	@FunctionalInterface
+	interface Ports {
+
+		State state(Address address);
+
+		/**
+		 * Return whether an open port is known not to belong to a node of this cluster.
+		 */
+		default boolean isOtherProgram(Address address) {
+			return false;
+		}
+
+	}
+
+	private static final class Observation {
+
+		private final Duration first;
+
+		private Duration lastRecent;
+
+		private boolean abandoned;
+
+		Observation(Duration first) {
+			this.first = first;
+			this.lastRecent = first;
+		}
+
+		/**
+		 * Return whether the node has renewed its heartbeat since it was first seen.
+		 */
+		boolean wasRunning() {
+			return this.lastRecent.minus(this.first).compareTo(NodeRegistration.STALE_AGE.plusSeconds(1)) > 0;
+		}
+
+	}
+
+}
