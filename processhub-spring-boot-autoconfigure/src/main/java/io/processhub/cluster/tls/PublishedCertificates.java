@@ -14,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
+import org.springframework.util.StringUtils;
+
 import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.NodeTable;
 
@@ -50,8 +52,9 @@ final class PublishedCertificates {
 	 * @return a future with the reason to reject the certificate, if there is one
 	 */
 	CompletableFuture<Optional<String>> check(X509Certificate certificate) {
-		String pem = toPem(certificate);
-		Predicate<NodeTable.Node> owner = (node) -> pem.equals(node.certificate());
+		String pem = StringUtils.trimAllWhitespace(toPem(certificate));
+		Predicate<NodeTable.Node> owner = (node) -> node.certificate() != null
+				&& pem.equals(StringUtils.trimAllWhitespace(node.certificate()));
 		return readUnlessCached(owner, CERTIFICATE_TIMEOUT).thenApply((read) -> {
 			if (isCached(owner)) {
 				return Optional.empty();
@@ -86,10 +89,6 @@ final class PublishedCertificates {
 					.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
-	/**
-	 * Encode a certificate for its row. Nodes compare this text, so its format must not
-	 * change.
-	 */
 	private static String toPem(X509Certificate certificate) {
 		try {
 			return "-----BEGIN CERTIFICATE-----\n"
