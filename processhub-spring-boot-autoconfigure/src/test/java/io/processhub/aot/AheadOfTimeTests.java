@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -43,9 +42,9 @@ class AheadOfTimeTests {
 
 	@Test
 	void applicationRunsWithGeneratedBeanDefinitions() throws Exception {
-		Path classes = generate();
-		List<String> usual = run(List.of());
-		List<String> generated = run(List.of("-Dspring.aot.enabled=true"), classes,
+		Path classes = generate(AheadOfTimeApplication.class);
+		List<String> usual = run(AheadOfTimeApplication.class, List.of());
+		List<String> generated = run(AheadOfTimeApplication.class, List.of("-Dspring.aot.enabled=true"), classes,
 				this.directory.resolve("resources"));
 		assertThat(usual).contains("Seen: generated false", "Seen: counter at 5", "Seen: static says xx",
 				"Seen: proxied says PSST", "Seen: through its interface PSST", "Seen: counter made, hello",
@@ -55,14 +54,24 @@ class AheadOfTimeTests {
 		assertThat(withoutFlag(generated)).isEqualTo(withoutFlag(usual));
 	}
 
+	@Test
+	@Tag("extended")
+	void discoveryThroughTheDatabaseIsChosenAtRunTime() throws Exception {
+		Path[] generated = { generate(StoreApplication.class), this.directory.resolve("resources") };
+		String aot = "-Dspring.aot.enabled=true";
+		assertThat(run(StoreApplication.class, List.of(aot), generated)).isEmpty();
+		assertThat(run(StoreApplication.class, List.of(aot, "-Dprocesshub.cluster.discovery=jdbc"), generated))
+			.containsExactly("Seen: 1 in PROCESSHUB_MEMBER_LIST", "Seen: 1 in PROCESSHUB_NODE");
+	}
+
 	private static List<String> withoutFlag(List<String> lines) {
 		return lines.stream().filter((line) -> !line.startsWith("Seen: generated")).toList();
 	}
 
-	private Path generate() throws IOException {
+	private Path generate(Class<?> application) throws IOException {
 		Path sources = this.directory.resolve("sources");
 		Path classes = this.directory.resolve("classes");
-		new SpringApplicationAotProcessor(AheadOfTimeApplication.class,
+		new SpringApplicationAotProcessor(application,
 				AbstractAotProcessor.Settings.builder()
 					.sourceOutput(sources)
 					.resourceOutput(this.directory.resolve("resources"))
@@ -86,7 +95,7 @@ class AheadOfTimeTests {
 		return classes;
 	}
 
-	private List<String> run(List<String> jvmOptions, Path... first) throws Exception {
+	private List<String> run(Class<?> application, List<String> jvmOptions, Path... first) throws Exception {
 		StringBuilder classPath = new StringBuilder();
 		for (Path path : first) {
 			classPath.append(path).append(File.pathSeparator);
@@ -95,7 +104,7 @@ class AheadOfTimeTests {
 		List<String> command = new ArrayList<>(List.of(new File(System.getProperty("java.home"), "bin/java").getPath(),
 				"-XX:TieredStopAtLevel=1", "-Dprocesshub.cluster.port=" + FreePorts.next()));
 		command.addAll(jvmOptions);
-		command.addAll(List.of("-cp", classPath.toString(), AheadOfTimeApplication.class.getName()));
+		command.addAll(List.of("-cp", classPath.toString(), application.getName()));
 		File output = this.directory.resolve("output").toFile();
 		Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();
 		try {

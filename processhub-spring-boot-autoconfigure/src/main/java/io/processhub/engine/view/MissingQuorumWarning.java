@@ -28,7 +28,7 @@ final class MissingQuorumWarning {
 
 	private final AtomicBoolean pending;
 
-	MissingQuorumWarning(HubContext context, boolean demandsQuorum) {
+	MissingQuorumWarning(HubContext context, boolean safeFromSplitBrain) {
 		this.hub = context.hubId();
 		this.types = context.types()
 			.values()
@@ -37,7 +37,7 @@ final class MissingQuorumWarning {
 			.map(ProcessType::name)
 			.sorted()
 			.toList();
-		this.pending = new AtomicBoolean(!demandsQuorum && !this.types.isEmpty());
+		this.pending = new AtomicBoolean(!safeFromSplitBrain && !this.types.isEmpty());
 	}
 
 	void clusterChanged(Cluster cluster) {

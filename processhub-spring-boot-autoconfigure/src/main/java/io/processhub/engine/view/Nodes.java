@@ -174,7 +174,7 @@ public final class Nodes {
 		this.heartbeats = new Heartbeats(this.membership, requests);
 		this.withdrawal = new Withdrawal(this.hub, membership);
 		this.demandsQuorum = partitionTolerance.demandsQuorum();
-		this.missingQuorum = new MissingQuorumWarning(context, this.demandsQuorum);
+		this.missingQuorum = new MissingQuorumWarning(context, this.demandsQuorum || !membership.canBePartitioned());
 		this.announcementTimeout = membership.heartbeatTimeout().plus(membership.heartbeatInterval());
 		Set<String> types = context.types()
 			.values()
