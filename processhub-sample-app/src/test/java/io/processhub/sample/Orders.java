@@ -61,7 +61,7 @@ final class Orders {
 	 * @param args further arguments
 	 */
 	void useDns(String... args) {
-		provide(List.of(dnsProperties()), args);
+		provide("memory", List.of(dnsProperties()), args);
 	}
 
 	/**
@@ -75,20 +75,28 @@ final class Orders {
 
 	void useApiWithoutRights(String... args) {
 		String common = Manual.example("service-dns:").replaceFirst(" *service-dns:.*\n", "");
-		provide(List.of(this.cluster.write("common.yml", common),
+		provide("memory", List.of(this.cluster.write("common.yml", common),
 				this.cluster.write("api.yml", Manual.example("service-name:"))), args);
+	}
+
+	/**
+	 * Let the nodes find each other through a database, as the manual configures it.
+	 */
+	void useDatabase(String url) {
+		provide("default", List.of(this.cluster.write("jdbc.yml", Manual.example("discovery: jdbc"))),
+				"--spring.datasource.url=" + url);
 	}
 
 	private Path dnsProperties() {
 		return this.cluster.write("dns.yml", Manual.example("service-dns:"));
 	}
 
-	private void provide(List<Path> properties, String... args) {
+	private void provide(String profile, List<Path> properties, String... args) {
 		List<String> sample = UnpackedSample.present().options();
 		List<String> command = new ArrayList<>(List.of(Tool.ofJdk("java"), "-Xmx256m", "-XX:TieredStopAtLevel=1",
 				"-XX:+UseSerialGC", "-XX:-UsePerfData", sample.get(0), "-cp",
 				sample.get(sample.size() - 1) + File.pathSeparator + innerLoad(), SampleApplication.class.getName(),
-				"--spring.profiles.active=memory", "--sample.replay.enabled=false", "--server.address=::",
+				"--spring.profiles.active=" + profile, "--sample.replay.enabled=false", "--server.address=::",
 				"--inner-load=true", "--spring.config.additional-location="
 						+ properties.stream().map((file) -> "file:" + file).collect(Collectors.joining(","))));
 		command.addAll(List.of(args));

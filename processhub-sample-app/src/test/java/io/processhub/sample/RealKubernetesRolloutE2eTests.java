@@ -5,9 +5,11 @@
 
 package io.processhub.sample;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
+import org.h2.tools.Server;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -39,6 +41,33 @@ class RealKubernetesRolloutE2eTests {
 			Family.IPV4);
 
 	private final Orders orders = new Orders(cluster);
+
+	@Test
+	void plainDeploymentWithADatabaseKeepsItsProcessesInARollout() throws SQLException {
+		// Only the pods can reach the server, because this JVM has a network of its own
+		Server database = Server.createTcpServer("-tcpPort", "0", "-tcpAllowOthers", "-ifNotExists").start();
+		try {
+			this.orders.useDatabase("jdbc:h2:tcp://%s:%d/mem:orders;DB_CLOSE_DELAY=-1".formatted(Family.IPV4.gateway(),
+					database.getPort()));
+			cluster.apply(Manual.example("kind: Deployment"));
+			this.orders.awaitReady(2);
+			this.orders.awaitSeeing(2, 2);
+			start("device", SIZE);
+			rollOut("deployment", cluster.pods());
+			awaitSettled();
+			assertThat(cluster.allPods()).hasSize(4).allSatisfy((pod) -> {
+				assertThat(pod.restarts()).isZero();
+				assertThat(pod.log()).contains("store-quorum").doesNotContain("Separate clusters", "loopback address");
+			});
+			assertThat(this.orders.nodes())
+				.allSatisfy((node) -> assertThat(node.get("/actuator/health").json().findPath("tls").asString())
+					.isEqualTo("require"));
+			assertThat(cluster.requests()).isEmpty();
+		}
+		finally {
+			database.stop();
+		}
+	}
 
 	@Test
 	void statefulSetIsReplacedWithoutAFailedCall() {
@@ -81,12 +110,7 @@ class RealKubernetesRolloutE2eTests {
 		start(ServiceLoad.WEB_PREFIX, ServiceLoad.WEB_DEVICES);
 		awaitSettled();
 		try (ServiceLoad load = new ServiceLoad(cluster, this.orders, RATE)) {
-			cluster.kubectl("set image %s/orders orders=%s:1.1".formatted(kind, Orders.IMAGE));
-			Orders.await()
-				.atMost(Duration.ofMinutes(5))
-				.untilAsserted(() -> assertThat(cluster.pods()).hasSize(3)
-					.doesNotContainAnyElementsOf(old)
-					.allMatch(Pod::isReady));
+			rollOut(kind, old);
 			Orders.await().until(load::usesAllPods);
 			awaitSettled();
 			load.assertNoneFailed("Kubernetes " + kind);
@@ -94,6 +118,15 @@ class RealKubernetesRolloutE2eTests {
 		assertThat(cluster.allPods()).hasSize(6).allMatch((pod) -> pod.restarts() == 0);
 		assertThat(old).as("drained before SIGTERM")
 			.allSatisfy((pod) -> assertThat(pod.log()).contains("processes: 0 moved to other nodes, 0 stopped"));
+	}
+
+	private void rollOut(String kind, List<Pod> old) {
+		cluster.kubectl("set image %s/orders orders=%s:1.1".formatted(kind, Orders.IMAGE));
+		Orders.await()
+			.atMost(Duration.ofMinutes(5))
+			.untilAsserted(() -> assertThat(cluster.pods()).hasSameSizeAs(old)
+				.doesNotContainAnyElementsOf(old)
+				.allMatch(Pod::isReady));
 	}
 
 	private void start(String prefix, int count) {

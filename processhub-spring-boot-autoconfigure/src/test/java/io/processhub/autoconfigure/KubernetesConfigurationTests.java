@@ -55,7 +55,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class KubernetesConfigurationTests {
 
-	private static final Pattern EXAMPLE = Pattern.compile("(?s)```yaml\n(processhub:.*?)```");
+	private static final Pattern EXAMPLE = Pattern.compile("(?s)```yaml\n(processhub:[^`]*kubernetes:.*?)```");
 
 	private static final String PREFIX = "processhub.cluster.kubernetes.";
 

@@ -43,7 +43,7 @@ public enum Family {
 		return this.services + 10;
 	}
 
-	String gateway() {
+	public String gateway() {
 		return pod(1);
 	}
 

@@ -8,3 +8,5 @@ processhub:
     type: jdbc
     jdbc:
       initialize-schema: always
+  cluster:
+    discovery: jdbc
