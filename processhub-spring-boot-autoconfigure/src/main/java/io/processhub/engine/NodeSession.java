@@ -190,6 +190,8 @@ final class NodeSession {
 				this.hub.trigger.sweep();
 				return taking ? startConfigured() : CompletableFuture.completedStage(null);
 			})
+			.exceptionallyCompose((failure) -> withMemberList(MemberListUpdater::leave)
+				.thenCompose((unlisted) -> CompletableFuture.failedStage(failure)))
 			.thenAccept((started) -> logger
 				.debug("Hub '%s' runs on %s".formatted(this.hub.context.hubId(), this.hub.context.node())));
 	}

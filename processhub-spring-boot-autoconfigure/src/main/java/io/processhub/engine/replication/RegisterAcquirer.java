@@ -75,7 +75,7 @@ final class RegisterAcquirer {
 			return CompletableFuture.failedStage(RegisterException.retry("this node has no quorum"));
 		}
 		ListedMembers listed = this.nodes.memberList().listed();
-		this.table.observeGeneration(listed.generation());
+		this.table.observeTerm(RegisterTable.firstTerm(listed.generation()));
 		long term = this.table.nextTerm();
 		return this.channels.broadcast(RegisterCommand.prepare(id, term)).thenCompose((responses) -> {
 			Responders responders = responders(responses, listed);
@@ -142,6 +142,12 @@ final class RegisterAcquirer {
 		String source = this.context.node().id();
 		StateCopy newest = null;
 		if (holders != null) {
+			if (holders.term() < RegisterTable.firstTerm(responders.listed().generation())) {
+				this.warnings
+					.warn(() -> ("Process '%s' in hub '%s' continues from state that may be outdated, because all "
+							+ "members of the cluster have been replaced, or the quorum has been reset, since it was saved")
+						.formatted(id, this.context.hubId()));
+			}
 			if (holders.holders().stream().noneMatch(responses::containsKey)) {
 				checkHoldersAreGone(id, holders, responders);
 			}
@@ -173,8 +179,9 @@ final class RegisterAcquirer {
 			.formatted(id, this.context.hubId()));
 	}
 
-	private static RegisterException unreachable(List<HubNode> missing) {
-		return new RegisterException(RegisterException.Reason.UNREACHABLE, UnreachableStates.describe(missing));
+	private RegisterException unreachable(List<HubNode> missing) {
+		return new RegisterException(RegisterException.Reason.UNREACHABLE,
+				UnreachableStates.describe(missing, this.nodes.memberList().listed()));
 	}
 
 	/**

@@ -79,13 +79,12 @@ final class RegisterTable {
 	}
 
 	/**
-	 * Use higher terms than all earlier generations of the member list, whose nodes may
-	 * return with older state.
+	 * Return the lowest term of a generation of the member list. It exceeds the terms of
+	 * earlier generations, whose nodes may return with older state.
 	 */
-	void observeGeneration(int generation) {
-		if (generation > 0) {
-			observeTerm(GENERATION_BASE + (Math.min(generation, MAX_GENERATION) << TERM_BITS_PER_GENERATION));
-		}
+	static long firstTerm(int generation) {
+		return (generation > 0) ? GENERATION_BASE + (Math.min(generation, MAX_GENERATION) << TERM_BITS_PER_GENERATION)
+				: 0;
 	}
 
 	synchronized long floor() {

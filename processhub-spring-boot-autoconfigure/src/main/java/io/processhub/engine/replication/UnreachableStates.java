@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
+import io.processhub.engine.view.ListedMembers;
 
 /**
  * Finds the processes that cannot start because their newest state may be on nodes that
@@ -49,17 +50,18 @@ public final class UnreachableStates {
 			// term is ahead of the register's term, which is the trace that a failed
 			// acquisition leaves on all nodes
 			boolean running = present.containsAll(holders) && register.promised() == register.term();
-			return running ? null : describe(missing);
+			return running ? null : describe(missing, this.roster.listed());
 		}
 		List<HubNode> missingHolders = missing.stream().filter((node) -> holders.contains(node.id())).toList();
 		boolean reachable = holders.stream().anyMatch(present::contains);
-		return (reachable || missingHolders.isEmpty()) ? null : describe(missingHolders);
+		return (reachable || missingHolders.isEmpty()) ? null : describe(missingHolders, this.roster.listed());
 	}
 
-	static String describe(List<HubNode> missing) {
-		return ("its newest state may be on nodes that cannot be reached: %s. Reconnect or restart these nodes. If "
+	static String describe(List<HubNode> missing, ListedMembers listed) {
+		return ("its newest state may be on nodes that cannot be reached: %s. %s these nodes. If "
 				+ "they are gone permanently, reset the quorum")
-			.formatted(missing.stream().map(HubNode::name).distinct().collect(Collectors.joining(", ")));
+			.formatted(missing.stream().map(HubNode::name).distinct().collect(Collectors.joining(", ")),
+					listed.isInEffect() ? "Reconnect" : "Reconnect or restart");
 	}
 
 }

@@ -50,7 +50,9 @@ public final class MemberListQuorum {
 
 	private long synchronizedAt;
 
-	private boolean established;
+	private boolean hadQuorum;
+
+	private int secondsUnlisted;
 
 	private boolean starting = true;
 
@@ -95,7 +97,7 @@ public final class MemberListQuorum {
 
 	synchronized MemberListView view() {
 		return new MemberListView(this.local, this.list, Set.copyOf(this.left), this.reachable, this.synchronizedAt,
-				this.established, isConfirmed(), this.adopting);
+				isRefused(), isConfirmed(), this.adopting);
 	}
 
 	/**
@@ -122,8 +124,11 @@ public final class MemberListQuorum {
 		if (view.hasLeft(this.local)) {
 			return cluster.withQuorum(before.quorum(), before.undecided());
 		}
+		if (view.refused()) {
+			return cluster.withQuorum(false, false);
+		}
 		if (view.hasAllMembers() && view.confirmed()) {
-			this.established = true;
+			this.hadQuorum = true;
 			this.incompleteSince = null;
 			return cluster.withQuorum(true, false);
 		}
@@ -172,6 +177,11 @@ public final class MemberListQuorum {
 		if (stored.version() >= this.list.version()) {
 			this.list = stored;
 		}
+		Long since = this.list.members().get(this.local);
+		if (since != null) {
+			this.secondsUnlisted = 0;
+			this.synchronizedAt = Math.max(this.synchronizedAt, this.list.inSync().contains(this.local) ? since : 0);
+		}
 		Set<String> relevant = new HashSet<>(this.reachable);
 		relevant.add(this.local.id());
 		this.list.members().keySet().forEach((member) -> relevant.add(member.id()));
@@ -184,8 +194,30 @@ public final class MemberListQuorum {
 	 * Record that this node has copied the holder sets from all members of a list.
 	 */
 	public synchronized void synchronizedAt(long version) {
-		this.synchronizedAt = Math.max(this.synchronizedAt, version);
-		publish();
+		if (version >= this.list.members().getOrDefault(this.local, Long.MAX_VALUE)) {
+			this.synchronizedAt = Math.max(this.synchronizedAt, version);
+			publish();
+		}
+	}
+
+	/**
+	 * Count a second in which this node may have waited for its admission. The time of a
+	 * database outage does not count.
+	 */
+	synchronized void secondPassed() {
+		MemberListView view = view();
+		if (!view.refused()) {
+			boolean waiting = !view.isMember() && view.hasAllMembers() && !this.adopting && this.storeFailure == null;
+			this.secondsUnlisted = waiting ? this.secondsUnlisted + 1 : 0;
+		}
+	}
+
+	/**
+	 * Return whether the members do not admit this node, which means that some of them
+	 * receive no messages from it.
+	 */
+	synchronized boolean isRefused() {
+		return this.secondsUnlisted >= this.expiry.toSeconds();
 	}
 
 	synchronized void leave() {
@@ -224,7 +256,7 @@ public final class MemberListQuorum {
 		long now = this.clock.nanoTime();
 		long millis = this.clock.currentTimeMillis();
 		long gap = Math.max(Duration.ofNanos(now - this.lastTick).toMillis(), millis - this.lastTickMillis);
-		if (this.established && gap > this.expiry.minus(GRACE_PERIOD).toMillis()) {
+		if (this.hadQuorum && gap > this.expiry.minus(GRACE_PERIOD).toMillis()) {
 			this.pauses++;
 		}
 		this.lastTick = now;

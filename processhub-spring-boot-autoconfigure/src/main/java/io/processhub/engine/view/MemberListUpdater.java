@@ -89,22 +89,27 @@ public final class MemberListUpdater {
 
 	/**
 	 * Start the rounds.
-	 * @return completes when this node has a quorum, or has waited in vain for an
-	 * abandoned list to expire
+	 * @return completes when this node is a member with a quorum, or has waited in vain
+	 * for an abandoned list to expire
 	 */
 	public CompletionStage<Boolean> start() {
 		this.running = true;
 		tick();
-		return await(() -> this.nodes.cluster().quorum(), this.quorum.expiry().plus(STORE_TIMEOUT))
-			.whenComplete((decided, failure) -> {
-				this.quorum.started();
-				this.nodes.refresh();
-			});
+		return await(this::isAdmitted, this.quorum.expiry().plus(STORE_TIMEOUT)).whenComplete((decided, failure) -> {
+			this.quorum.started();
+			this.nodes.refresh();
+		});
+	}
+
+	private boolean isAdmitted() {
+		MemberListView view = this.quorum.view();
+		return this.nodes.cluster().quorum() && (view.isMember() || view.adopting());
 	}
 
 	private void tick() {
 		if (this.running) {
 			this.context.pollLater(INTERVAL, this::tick);
+			this.quorum.secondPassed();
 			publishChanges();
 			this.warnings.log();
 			this.rounds.trigger();
@@ -150,13 +155,12 @@ public final class MemberListUpdater {
 	 * Leave the list, after a joining node has had the time to synchronize with this one.
 	 */
 	public CompletionStage<Boolean> leave() {
-		HubNode local = this.context.node();
 		return await(() -> !isLastInSync(this.quorum.view()), STORE_TIMEOUT).thenCompose((replaced) -> {
 			this.quorum.leave();
 			return rollCall();
 		}).thenCompose((notified) -> {
 			this.rounds.trigger();
-			return await(() -> !this.quorum.view().list().members().containsKey(local), STORE_TIMEOUT);
+			return await(() -> !this.quorum.view().isMember(), STORE_TIMEOUT);
 		});
 	}
 
@@ -319,7 +323,7 @@ public final class MemberListUpdater {
 			return !mayAdopt() || !cluster.quorum() || !cluster.complete();
 		}
 		return !own.hasAllMembers() && !cluster.complete()
-				&& (!own.established() || this.quorum.incompleteFor().compareTo(ROLL_CALL_TIMEOUT) < 0);
+				&& (own.synchronizedAt() == 0 || this.quorum.incompleteFor().compareTo(ROLL_CALL_TIMEOUT) < 0);
 	}
 
 	private CompletionStage<Void> replace(long expected, MemberList next) {

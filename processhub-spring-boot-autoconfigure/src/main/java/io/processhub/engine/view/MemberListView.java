@@ -21,13 +21,15 @@ import io.processhub.wire.WireWriter;
  * @param list the newest list that the node knows
  * @param left the ids of the nodes that are known to have shut down in order
  * @param reachable the ids of the responsive nodes in its view, including itself
- * @param synchronizedAt the newest version under which the node has synchronized, or 0
- * @param established whether the node has ever had the quorum of a list
+ * @param synchronizedAt the newest version under which the node has synchronized as a
+ * member, or 0
+ * @param refused whether the node sees all members, but has waited in vain for its
+ * admission
  * @param confirmed whether the node has checked the list since its last long JVM pause
  * @param adopting whether the node still follows the previous strategy of the hub
  */
 record MemberListView(HubNode node, MemberList list, Set<String> left, Set<String> reachable, long synchronizedAt,
-		boolean established, boolean confirmed, boolean adopting) {
+		boolean refused, boolean confirmed, boolean adopting) {
 
 	/**
 	 * Return the members that a quorum must contain.
@@ -42,6 +44,10 @@ record MemberListView(HubNode node, MemberList list, Set<String> left, Set<Strin
 
 	boolean hasAllMembers() {
 		return !required().isEmpty() && missing().isEmpty();
+	}
+
+	boolean isMember() {
+		return this.list.members().containsKey(this.node);
 	}
 
 	boolean hasLeft(HubNode other) {
@@ -66,7 +72,7 @@ record MemberListView(HubNode node, MemberList list, Set<String> left, Set<Strin
 		writer.writeLong(this.list.version()).writeString(this.list.toText());
 		writer.writeAll(this.left, WireWriter::writeString).writeAll(this.reachable, WireWriter::writeString);
 		writer.writeLong(this.synchronizedAt);
-		writer.writeBoolean(this.established).writeBoolean(this.confirmed).writeBoolean(this.adopting);
+		writer.writeBoolean(this.refused).writeBoolean(this.confirmed).writeBoolean(this.adopting);
 	}
 
 	static MemberListView readFrom(WireReader reader) {

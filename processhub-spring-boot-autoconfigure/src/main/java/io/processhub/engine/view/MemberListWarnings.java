@@ -77,6 +77,11 @@ final class MemberListWarnings {
 	}
 
 	private String describeMissingQuorum(MemberListView view) {
+		if (view.refused() && view.hasAllMembers()) {
+			return ("Hub '%s' has no quorum on %s, because its messages do not reach all of the members %s. Check the "
+					+ "network between the nodes")
+				.formatted(this.hub, view.node().name(), names(view.required()));
+		}
 		String members = view.missing().isEmpty() ? "has yet to check the member list"
 				: "cannot reach the members " + names(view.missing());
 		String remedy = (this.nodes.memberList().storeFailure() != null)

@@ -481,7 +481,7 @@ public final class Nodes {
 	 */
 	public boolean beat() {
 		Cluster current = this.cluster;
-		this.withdrawal.beat(current);
+		this.withdrawal.beat(current, this.memberList.isRefused());
 		// While this node is withdrawn (see Withdrawal), send heartbeats to all members
 		// rather than only to the known nodes, so that the nodes find each other again
 		// even if all of them have withdrawn

@@ -52,7 +52,8 @@ record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration 
 		else {
 			next = list.with(members(), this::synchronizedAt);
 			if (next.inSync().isEmpty() || (!next.awaited().isEmpty() && (reset || isNewCluster()))) {
-				next = list.nextGeneration(members());
+				// A node that has not replied may have outdated state
+				next = (this.side.size() == this.own.reachable().size()) ? list.nextGeneration(members()) : list;
 			}
 		}
 		return next.hasSameContent(list) ? null : next;
@@ -93,14 +94,13 @@ record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration 
 	}
 
 	/**
-	 * Return whether no node of this side has replicated state that could be outdated, or
-	 * has reason to wait for another node.
+	 * Return whether this side may begin without the nodes that were in sync. None of its
+	 * nodes may have outdated state, or have joined a cluster that was already waiting.
 	 */
 	private boolean isNewCluster() {
-		if (this.own.list().inSync().stream().allMatch(this.own::hasLeft)) {
-			return !anyView((view) -> view.synchronizedAt() > 0);
-		}
-		return this.own.missing().equals(this.own.required()) && !anyView(MemberListView::established);
+		return !anyView((view) -> view.synchronizedAt() > 0)
+				&& (this.own.list().awaited().stream().allMatch(this.own::hasLeft)
+						|| this.own.missing().equals(this.own.required()));
 	}
 
 	private boolean anyView(Predicate<MemberListView> condition) {

@@ -61,17 +61,21 @@ final class Withdrawal {
 	 * Leave and rejoin the cluster if this node has been without a quorum for the grace
 	 * period while other nodes were unresponsive. Called at each heartbeat, by one thread
 	 * at a time.
+	 * @param unheard whether other nodes are known to receive no messages from this node,
+	 * which has the same effect
 	 */
-	void beat(Cluster cluster) {
+	void beat(Cluster cluster, boolean unheard) {
 		this.rejoined &= !cluster.quorum();
-		this.beatsWithoutQuorum = (!cluster.quorum() && cluster.silent() > 0) ? this.beatsWithoutQuorum + 1 : 0;
+		this.beatsWithoutQuorum = (!cluster.quorum() && (cluster.silent() > 0 || unheard)) ? this.beatsWithoutQuorum + 1
+				: 0;
 		if (this.beatsWithoutQuorum >= this.gracePeriod && !this.rejoined && this.membership.rejoin()) {
 			this.rejoined = true;
 			this.senders.clear();
 			this.active.set(true);
-			logger.warn(("Hub '%s' on %s receives no messages from %d nodes that are still members of the cluster. "
+			String fault = unheard ? "cannot send messages to" : "receives no messages from " + cluster.silent();
+			logger.warn(("Hub '%s' on %s %s nodes that are still members of the cluster. "
 					+ "It leaves the cluster and joins it again, so that other nodes can take over its processes")
-				.formatted(this.hub, cluster.view().local(), cluster.silent()));
+				.formatted(this.hub, cluster.view().local(), fault));
 		}
 	}
 

@@ -164,6 +164,22 @@ class MemberListQuorumTests extends AbstractMemberListTests {
 	}
 
 	@Test
+	void nodeWhoseMessagesAreLostHasNoQuorumUntilItIsReadmitted() {
+		form(2);
+		this.cluster.intercept((packet) -> packet.from() == this.b);
+		regroup(this.a);
+		assertThat(this.cluster.advanceUntil(() -> !hasQuorum(this.b), 15_000)).isTrue();
+		assertThat(this.b.memberList.warnings()).singleElement().asString().contains("its messages do not reach");
+		for (int beat = 0; beat < 5; beat++) {
+			this.b.nodes.beat();
+		}
+		assertThat(this.b.nodes.isWithdrawn()).isTrue();
+		heal(this.a, this.b);
+		this.b.nodes.heard(this.a.local());
+		assertThat(hasQuorum(this.b)).isTrue();
+	}
+
+	@Test
 	void strategyTakesEffectWhenTheLastNodeWithoutItHasGone() {
 		form(1, new Divergence());
 		this.b = this.cluster.start("b", Durability.CLUSTER, new StoreQuorum());

@@ -87,6 +87,45 @@ class MemberListReplicationTests extends AbstractMemberListTests {
 		assertThat(failureOf(this.b.activate())).hasMessageContaining("cannot be reached: a");
 	}
 
+	@Test
+	void newNodeFoundsNoClusterWhileAnExcludedNodeHasNotReplied() {
+		excludeSecondNode();
+		this.c = restart(this.a);
+		heal(this.b, this.c);
+		this.b.pause(15_000);
+		this.cluster.advance(20_000);
+		assertThat(failureOf(this.c.activate())).hasMessageContaining("Reconnect these nodes");
+	}
+
+	@Test
+	void newNodeFoundsAClusterIfTheOnlyMemberCrashesWhileItJoins() {
+		form(1);
+		startOn(this.a);
+		this.b = this.cluster.start("b");
+		this.cluster.intercept((packet) -> packet.kind() == MessageKind.REGISTER_SYNC
+				|| packet.kind() == MessageKind.REGISTER_COMMANDS);
+		this.cluster.connect(this.a, this.b);
+		assertThat(this.cluster.members()).containsExactly(this.a, this.b);
+		this.a.crash();
+		regroup(this.b);
+		this.cluster.advance(12_000);
+		assertThat(startOn(this.b).state).isEmpty();
+	}
+
+	@Test
+	void stateSurvivesIfTheOnlyMemberIsReplacedDuringAnOutage() {
+		form(1);
+		startAndAppend(this.a, "x");
+		disconnectDatabase();
+		this.b = this.cluster.start("b");
+		this.cluster.connect(this.a, this.b);
+		this.cluster.advance(30_000);
+		startAndAppend(this.b, "y");
+		shutDown(this.a);
+		heal(this.b);
+		assertThat(startOn(this.b).state).isEqualTo("xy");
+	}
+
 	private void excludeSecondNode() {
 		form(2);
 		ListInstance instance = startAndAppend(this.a, "old");

@@ -45,7 +45,7 @@ final class RegisterHistory {
 	RegisterHistory(RegisterCluster cluster, int size) {
 		this.cluster = cluster;
 		this.size = size;
-		this.fewestMembers = size;
+		this.fewestMembers = cluster.quorum.usesMemberList() ? cluster.members().size() : size;
 	}
 
 	CompletableFuture<Void> activate(RegisterNode node) {

@@ -317,6 +317,11 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 	}
 
 	@Override
+	public boolean rejoin() {
+		return true;
+	}
+
+	@Override
 	public Registration listen(Runnable listener) {
 		throw new UnsupportedOperationException();
 	}
