@@ -249,7 +249,7 @@ final class SimulatedCluster {
 	 * Sample the condition of the cluster. To be called several times per second.
 	 */
 	void observe() {
-		if (!isUndisturbed() || !this.network.isReliable() || this.store.isAway()
+		if (!isUndisturbed() || !this.network.isReliable() || this.store.isAway() || this.memberList.mayLackQuorum()
 				|| !this.members.values()
 					.stream()
 					.allMatch((member) -> member.isUp() && !member.hub().isPartitioned())) {

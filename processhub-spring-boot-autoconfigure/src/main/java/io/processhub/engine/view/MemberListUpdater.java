@@ -45,6 +45,8 @@ public final class MemberListUpdater {
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
+	private static final int QUICK_RETRIES = 3;
+
 	private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
 
 	private static final Duration ROLL_CALL_TIMEOUT = Duration.ofSeconds(1);
@@ -71,6 +73,8 @@ public final class MemberListUpdater {
 	private volatile @Nullable Long lastOutage;
 
 	private volatile @Nullable MemberListView lastView;
+
+	private volatile int failures;
 
 	private volatile boolean resetting;
 
@@ -200,7 +204,9 @@ public final class MemberListUpdater {
 			.whenComplete((result, failure) -> {
 				publishChanges();
 				Cluster cluster = this.nodes.cluster();
-				if (leaving || (cluster.quorum() && cluster.undecided())) {
+				this.failures = (failure != null) ? this.failures + 1 : 0;
+				if (leaving || (failure != null && this.failures <= QUICK_RETRIES)
+						|| (cluster.quorum() && cluster.undecided())) {
 					this.context.later(RETRY_DELAY, this.rounds::trigger);
 				}
 			});
@@ -278,7 +284,7 @@ public final class MemberListUpdater {
 				// The row was deleted, or the database was restored from a backup
 				return replace(version, known.list());
 			}
-			this.quorum.learn(stored.list());
+			learn(stored.list());
 			this.quorum.confirm(pauses);
 			MemberList next = nextList(stored, replies);
 			publishChanges();
@@ -330,11 +336,22 @@ public final class MemberListUpdater {
 		return observe(this.store.replace(this.context.hubId(), expected, next.version(), next.toText()))
 			.thenAccept((replaced) -> {
 				if (replaced) {
-					this.quorum.learn(next);
-					rollCall();
+					learn(next);
 				}
 				this.rounds.trigger();
 			});
+	}
+
+	/**
+	 * Apply a list from the database, and pass a new one on to the nodes that may not
+	 * reach the database.
+	 */
+	private void learn(MemberList stored) {
+		boolean newer = stored.version() > this.quorum.view().list().version();
+		this.quorum.learn(stored);
+		if (newer) {
+			rollCall();
+		}
 	}
 
 	private <T> CompletionStage<T> observe(CompletionStage<T> request) {
