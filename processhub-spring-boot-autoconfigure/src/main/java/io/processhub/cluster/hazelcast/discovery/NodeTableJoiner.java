@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 import com.hazelcast.cluster.Address;
@@ -159,13 +159,22 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 
 	private boolean mayFound(AwaitedNodeSearch search) throws InterruptedException {
 		try {
-			Snapshot table = this.registration.refresh().get(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-			this.awaited = search.find(table, elapsed());
+			Future<Snapshot> read = this.registration.refresh()
+				.orTimeout(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+			// Stop waiting once the member is accepted, because it rejects migrations
+			// until its join has returned
+			do {
+				if (this.clusterService.blockOnJoin(10)) {
+					return false;
+				}
+			}
+			while (!read.isDone());
+			this.awaited = search.find(read.get(), elapsed());
 			this.readFailure = null;
 			return this.awaited.isEmpty() && this.clusterService.getMasterAddress() == null
 					&& elapsed().compareTo(this.earliestFounding) >= 0;
 		}
-		catch (ExecutionException | TimeoutException | IllegalStateException ex) {
+		catch (ExecutionException | IllegalStateException ex) {
 			this.readFailure = NestedExceptionUtils.getMostSpecificCause(ex);
 			return false;
 		}
