@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
-import java.util.stream.Stream;
 
 import com.jayway.jsonpath.JsonPath;
 import jakarta.servlet.Servlet;
@@ -33,10 +32,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.processhub.testing.NewThreads;
+
 import static io.processhub.dashboard.FakeHub.ONE;
 import static io.processhub.dashboard.FakeHub.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
@@ -50,7 +50,7 @@ import static org.mockito.Mockito.never;
 @Timeout(60)
 class DashboardStreamTests {
 
-	private static final String THREAD = "processhub-dashboard-";
+	private final NewThreads threads = new NewThreads((name) -> name.startsWith("processhub-dashboard-"));
 
 	private final FakeHub hub = new FakeHub();
 
@@ -105,11 +105,11 @@ class DashboardStreamTests {
 
 	@Test
 	void nothingRunsWhileNobodyLooks() throws Exception {
-		assertThat(threads()).isEmpty();
+		assertThat(this.threads.alive()).isEmpty();
 		HttpResponse<InputStream> stream = open();
-		await().until(() -> threads().count() == 1);
+		this.threads.awaitCount(1);
 		stream.body().close();
-		await().atMost(Duration.ofSeconds(30)).until(() -> threads().count() == 0);
+		this.threads.awaitCount(0, Duration.ofSeconds(30));
 	}
 
 	@Test
@@ -117,7 +117,7 @@ class DashboardStreamTests {
 		for (int i = 0; i < 10; i++) {
 			open().body().close();
 		}
-		await().atMost(Duration.ofSeconds(30)).until(() -> threads().count() == 0);
+		this.threads.awaitCount(0, Duration.ofSeconds(30));
 		this.tomcat.getConnector().stop();
 		then(this.errorServlet).should(never()).service(any(), any());
 	}
@@ -128,7 +128,7 @@ class DashboardStreamTests {
 		this.feed.stop();
 		assertThat(stream.body().readAllBytes()).asString().startsWith("event: hub\ndata: {");
 		assertThat(open().statusCode()).isEqualTo(503);
-		assertThat(threads()).isEmpty();
+		this.threads.awaitCount(0);
 	}
 
 	@Test
@@ -159,14 +159,6 @@ class DashboardStreamTests {
 			.filter((line) -> line.startsWith("data: {"))
 			.map((line) -> line.substring(6))
 			.iterator();
-	}
-
-	private static Stream<String> threads() {
-		return Thread.getAllStackTraces()
-			.keySet()
-			.stream()
-			.map(Thread::getName)
-			.filter((name) -> name.startsWith(THREAD));
 	}
 
 }

@@ -9,7 +9,6 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
@@ -33,6 +32,7 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.testing.FreePorts;
+import io.processhub.testing.NewThreads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,13 +55,13 @@ class SurvivingInstanceTests {
 	@Test
 	void hubIsStartedAgainOnTheSameInstance() {
 		HazelcastInstance instance = startParent();
-		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		NewThreads threads = new NewThreads(SurvivingInstanceTests::isHubThread);
 		List<WeakReference<ConfigurableApplicationContext>> contexts = new ArrayList<>();
 		for (int i = 0; i < TIMES; i++) {
 			contexts.add(new WeakReference<>(useHub("p" + i)));
 			assertThat(instance.getLifecycleService().isRunning()).isTrue();
 			assertThat(instance.getUserContext()).isEmpty();
-			Awaitility.await().until(() -> threadsOfHubs(before).isEmpty());
+			threads.awaitCount(0);
 		}
 		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
 			System.gc();
@@ -98,14 +98,13 @@ class SurvivingInstanceTests {
 		return context;
 	}
 
-	private static List<String> threadsOfHubs(Set<Thread> before) {
-		return Thread.getAllStackTraces()
-			.keySet()
-			.stream()
-			.filter((thread) -> !before.contains(thread))
-			.map(Thread::getName)
-			.filter((name) -> name.startsWith("processhub-"))
-			.toList();
+	/**
+	 * Match all threads of ProcessHub except those of the test kit, which the application
+	 * under test does not use. Spring caches the contexts of other test classes, and
+	 * those that run on system time can start such a thread whenever a timer fires.
+	 */
+	private static boolean isHubThread(String name) {
+		return name.startsWith("processhub-") && !name.startsWith("processhub-test-");
 	}
 
 	@Configuration(proxyBeanMethods = false)

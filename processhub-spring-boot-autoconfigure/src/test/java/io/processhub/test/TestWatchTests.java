@@ -12,11 +12,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.processhub.testing.NewThreads;
 import io.processhub.work.WorkerFuture;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,18 +78,14 @@ class TestWatchTests {
 
 	@Test
 	void testsThatWereQuickAreNotWatchedAnyMore() {
+		NewThreads watchers = new NewThreads("processhub-test-watch"::equals);
 		TestWatch watch = new TestWatch(this.time, this.work, Duration.ofDays(1));
 		for (int i = 0; i < 10; i++) {
 			watch.begin();
 			watch.end();
 		}
 		watch.begin();
-		Awaitility.await()
-			.until(() -> Thread.getAllStackTraces()
-				.keySet()
-				.stream()
-				.filter((thread) -> thread.getName().equals("processhub-test-watch"))
-				.count(), Long.valueOf(1)::equals);
+		watchers.awaitCount(1);
 		watch.end();
 	}
 

@@ -5,7 +5,6 @@
 
 package io.processhub.autoconfigure.warmup;
 
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,6 +14,8 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import io.processhub.testing.NewThreads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,12 +39,11 @@ class RehearsalTests {
 
 	@Test
 	void runsThroughAFailoverWithoutLoggingAndLeavesNoThreads(CapturedOutput output) throws Exception {
+		NewThreads threads = new NewThreads((name) -> name.contains("warm-up"));
 		try (Rehearsal rehearsal = new Rehearsal()) {
 			assertThat(rehearsal.run()).isEqualTo(Rehearsal.PROCESSES * (Rehearsal.CALL_ROUNDS + 1L));
 		}
-		Awaitility.await()
-			.untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-				.noneMatch((thread) -> thread.getName().contains("warm-up")));
+		threads.awaitCount(0);
 		assertThat(output).doesNotContain("warm-up");
 	}
 
