@@ -34,6 +34,10 @@ class TlsCaptureE2eTests {
 
 	private static final String ID = "secret-device";
 
+	private static final String JDBC = "--processhub.cluster.discovery=jdbc";
+
+	private static final String LOOPBACK = "--processhub.cluster.interface=127.0.0.1";
+
 	private static final List<String> SECRETS = List.of(ID, "io.processhub.sample", "processhub.default.directory",
 			"secret-guest");
 
@@ -49,7 +53,8 @@ class TlsCaptureE2eTests {
 
 	@Test
 	void plainTextShowsEverything() throws Exception {
-		cluster.startAnew("--processhub.store.jdbc.table-prefix=PLAIN_");
+		cluster.startAnew("--processhub.store.jdbc.table-prefix=PLAIN_", JDBC, LOOPBACK,
+				"--processhub.cluster.ssl.mode=off");
 		String wire = capture(() -> work(2));
 		assertThat(SECRETS).allMatch(wire::contains);
 	}
@@ -57,6 +62,16 @@ class TlsCaptureE2eTests {
 	@Test
 	void tlsShowsNothing() throws Exception {
 		cluster.startAnew(Certificates.arguments(Certificates.makeIn(directory.resolve("tls")).directory(), "require"));
+		assertEncrypted();
+	}
+
+	@Test
+	void jdbcDiscoveryShowsNothingByDefault() throws Exception {
+		cluster.startAnew("--processhub.store.jdbc.table-prefix=GENERATED_", JDBC, LOOPBACK);
+		assertEncrypted();
+	}
+
+	private static void assertEncrypted() throws Exception {
 		String wire = capture(() -> {
 			work(3);
 			cluster.node(2).kill();
