@@ -323,6 +323,7 @@ final class NodeSession {
 			return step.get();
 		}
 		this.movedBefore = this.hub.mover.moved();
+		this.hub.nodes.memberList().shutdownBegan();
 		HookEvents events = this.hub.events;
 		return events.afterHooks(events.leaving(this.hub.supervisor.size()), step);
 	}

@@ -481,6 +481,7 @@ final class SimulatedCluster {
 		if (member.isPaused()) {
 			return;
 		}
+		this.memberList.observe();
 		this.disturbances++;
 		member.pause();
 		Object circle = member.circle();
@@ -530,6 +531,7 @@ final class SimulatedCluster {
 	}
 
 	private void split(Split split, Duration time) {
+		this.memberList.observe();
 		this.disturbances++;
 
 		this.splits.add(split);

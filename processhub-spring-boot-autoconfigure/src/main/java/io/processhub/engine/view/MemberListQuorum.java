@@ -58,6 +58,8 @@ public final class MemberListQuorum {
 
 	private boolean adopting;
 
+	private boolean shuttingDown;
+
 	private boolean previousStrategyHasQuorum;
 
 	private @Nullable Long incompleteSince;
@@ -97,7 +99,7 @@ public final class MemberListQuorum {
 
 	synchronized MemberListView view() {
 		return new MemberListView(this.local, this.list, Set.copyOf(this.left), this.reachable, this.synchronizedAt,
-				isRefused(), isConfirmed(), this.adopting);
+				isRefused(), isConfirmed(), this.adopting, this.shuttingDown);
 	}
 
 	/**
@@ -218,6 +220,10 @@ public final class MemberListQuorum {
 	 */
 	synchronized boolean isRefused() {
 		return this.secondsUnlisted >= this.expiry.toSeconds();
+	}
+
+	public synchronized void shutdownBegan() {
+		this.shuttingDown = true;
 	}
 
 	synchronized void leave() {

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -43,9 +44,7 @@ public final class MemberListUpdater {
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-	private static final Duration RETRY_DELAY = Duration.ofMillis(100);
-
-	private static final int QUICK_RETRIES = 3;
+	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
 	private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
 
@@ -67,14 +66,14 @@ public final class MemberListUpdater {
 
 	private final CoalescingTask rounds;
 
+	private final AtomicBoolean retryScheduled = new AtomicBoolean();
+
 	/**
 	 * The last time at which two requests in a row had failed.
 	 */
 	private volatile @Nullable Long lastOutage;
 
 	private volatile @Nullable MemberListView lastView;
-
-	private volatile int failures;
 
 	private volatile boolean resetting;
 
@@ -204,12 +203,19 @@ public final class MemberListUpdater {
 			.whenComplete((result, failure) -> {
 				publishChanges();
 				Cluster cluster = this.nodes.cluster();
-				this.failures = (failure != null) ? this.failures + 1 : 0;
-				if (leaving || (failure != null && this.failures <= QUICK_RETRIES)
-						|| (cluster.quorum() && cluster.undecided())) {
-					this.context.later(RETRY_DELAY, this.rounds::trigger);
+				if (leaving || (cluster.quorum() ? cluster.undecided() : failure != null)) {
+					retrySoon();
 				}
 			});
+	}
+
+	private void retrySoon() {
+		if (this.retryScheduled.compareAndSet(false, true)) {
+			this.context.later(RETRY_DELAY, () -> {
+				this.retryScheduled.set(false);
+				this.rounds.trigger();
+			});
+		}
 	}
 
 	private boolean mayAdopt() {

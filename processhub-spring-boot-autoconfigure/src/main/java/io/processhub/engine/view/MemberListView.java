@@ -27,9 +27,10 @@ import io.processhub.wire.WireWriter;
  * admission
  * @param confirmed whether the node has checked the list since its last long JVM pause
  * @param adopting whether the node still follows the previous strategy of the hub
+ * @param shuttingDown whether the node has begun to shut down
  */
 record MemberListView(HubNode node, MemberList list, Set<String> left, Set<String> reachable, long synchronizedAt,
-		boolean refused, boolean confirmed, boolean adopting) {
+		boolean refused, boolean confirmed, boolean adopting, boolean shuttingDown) {
 
 	/**
 	 * Return the members that a quorum must contain.
@@ -73,13 +74,14 @@ record MemberListView(HubNode node, MemberList list, Set<String> left, Set<Strin
 		writer.writeAll(this.left, WireWriter::writeString).writeAll(this.reachable, WireWriter::writeString);
 		writer.writeLong(this.synchronizedAt);
 		writer.writeBoolean(this.refused).writeBoolean(this.confirmed).writeBoolean(this.adopting);
+		writer.writeBoolean(this.shuttingDown);
 	}
 
 	static MemberListView readFrom(WireReader reader) {
 		return new MemberListView(new HubNode(WireFields.readName(reader), WireFields.readName(reader)),
 				MemberList.parse(WireFields.readRevision(reader), reader.readString()), readIds(reader),
 				readIds(reader), WireFields.readRevision(reader), reader.readBoolean(), reader.readBoolean(),
-				reader.readBoolean());
+				reader.readBoolean(), reader.readBoolean());
 	}
 
 	private static Set<String> readIds(WireReader reader) {

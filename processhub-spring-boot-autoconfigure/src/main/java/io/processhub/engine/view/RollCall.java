@@ -46,7 +46,7 @@ record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration 
 		else if (this.own.adopting()) {
 			next = list.nextGeneration(members());
 		}
-		else if (silence.compareTo(delay()) < 0 || (!this.own.hasAllMembers() && anyView(MemberListView::adopting))) {
+		else if (silence.compareTo(delay()) < 0 || (!this.own.hasAllMembers() && mustYield())) {
 			return null;
 		}
 		else {
@@ -75,6 +75,14 @@ record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration 
 			return this.expiry;
 		}
 		return (2 * present.size() >= required.size()) ? Duration.ZERO : MINORITY_DELAY;
+	}
+
+	/**
+	 * Return whether this side must leave the list to others. A side that is shutting
+	 * down would exclude the nodes that remain, and take the newest state with it.
+	 */
+	private boolean mustYield() {
+		return anyView(MemberListView::adopting) || !anyView((view) -> !view.shuttingDown());
 	}
 
 	/**

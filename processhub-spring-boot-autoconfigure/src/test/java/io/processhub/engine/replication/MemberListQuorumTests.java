@@ -164,6 +164,16 @@ class MemberListQuorumTests extends AbstractMemberListTests {
 	}
 
 	@Test
+	void nodeThatIsShuttingDownLetsTheOtherSideWin() {
+		form(2);
+		startAndAppend(this.a, "x");
+		this.a.nodes.memberList().shutdownBegan();
+		partition(this.a, this.b);
+		assertThat(this.cluster.members()).containsExactly(this.b);
+		assertThat(startOn(this.b).state).isEqualTo("x");
+	}
+
+	@Test
 	void nodeWhoseMessagesAreLostHasNoQuorumUntilItIsReadmitted() {
 		form(2);
 		this.cluster.intercept((packet) -> packet.from() == this.b);
