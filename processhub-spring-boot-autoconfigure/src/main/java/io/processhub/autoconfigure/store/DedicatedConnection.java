@@ -34,7 +34,7 @@ import io.processhub.logging.ErrorText;
 import io.processhub.work.WorkerThreads;
 
 /**
- * One connection with threads of its own, for requests that must not wait behind other
+ * A connection with threads of its own, for requests that must not wait behind other
  * work. Requests run in the order of their submission. Every statement is auto-committed,
  * so a frozen node holds no lock.
  * <p>
