@@ -86,6 +86,8 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 
 	private Duration earliestFounding = Duration.ZERO;
 
+	private Duration nextWarning = WARNING_DELAY;
+
 	private long start;
 
 	private NodeTableJoiner(Node node, NodeRegistration registration, OpenPortDiscovery discovery,
@@ -227,15 +229,13 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 							this.config.getClusterName(), elapsed().toSeconds(), describe()),
 					remedy());
 		}
-		if (elapsed().compareTo(WARNING_DELAY) >= 0 && this.warnings.add(describe())) {
+		if (elapsed().compareTo(this.nextWarning) >= 0 && this.warnings.add(describe())) {
+			this.nextWarning = elapsed().plus(WARNING_DELAY);
 			log.warn("This node at %s cannot join the cluster '%s' yet, and runs no process. It is waiting for %s. %s"
 				.formatted(address(), this.config.getClusterName(), describe(), remedy()));
 		}
 	}
 
-	/**
-	 * Describe what the member is waiting for.
-	 */
 	String describe() {
 		Throwable failure = this.readFailure;
 		if (failure != null) {
