@@ -84,6 +84,10 @@ public final class Pod {
 	}
 
 	private void probe(String kind, Consumer<Boolean> verdict) {
+		if (!this.spec.has(kind)) {
+			verdict.accept(true);
+			return;
+		}
 		JsonNode probe = this.spec.required(kind);
 		HttpRequest request = HttpRequest
 			.newBuilder(uri(port(probe.at("/httpGet/port"))).resolve(probe.at("/httpGet/path").asString()))
