@@ -46,7 +46,11 @@ class SimulatedMemberList extends MemberListRow {
 
 	private final Map<String, SimulatedMember> nodes = new HashMap<>();
 
-	private final Map<SimulatedMember, Long> lastComplete = new HashMap<>();
+	/**
+	 * The time since which each member has had no contact with each listed member that it
+	 * misses.
+	 */
+	private final Map<SimulatedMember, Map<SimulatedMember, Long>> missing = new HashMap<>();
 
 	private final Map<SimulatedMember, Long> lastReply = new HashMap<>();
 
@@ -134,11 +138,10 @@ class SimulatedMemberList extends MemberListRow {
 	 * Sample the condition of the cluster. To be called several times per second.
 	 */
 	void observe() {
-		for (SimulatedMember member : this.cluster.members()) {
-			if (hasAllMembers(member)) {
-				this.lastComplete.put(member, this.world.millis());
-			}
+		if (!this.cluster.plan().usesMemberList()) {
+			return;
 		}
+		this.cluster.members().forEach(this::updateMissing);
 		if (this.cluster.calmMillis() >= REPAIR_MILLIS) {
 			this.withOnlyCopy.clear();
 		}
@@ -157,10 +160,15 @@ class SimulatedMemberList extends MemberListRow {
 		return ids.stream().map(this.nodes::get);
 	}
 
-	private boolean hasAllMembers(SimulatedMember member) {
+	private Map<SimulatedMember, Long> updateMissing(SimulatedMember member) {
 		List<SimulatedMember> heard = this.cluster.heard(member);
-		return find(memberIds())
-			.allMatch((other) -> other.isLeaving() || (heard.contains(other) && member.sees(other)));
+		List<SimulatedMember> absent = find(memberIds())
+			.filter((other) -> !other.isLeaving() && !(heard.contains(other) && member.sees(other)))
+			.toList();
+		Map<SimulatedMember, Long> since = this.missing.computeIfAbsent(member, (key) -> new HashMap<>());
+		since.keySet().retainAll(absent);
+		absent.forEach((other) -> since.putIfAbsent(other, this.world.millis()));
+		return since;
 	}
 
 	/**
@@ -168,11 +176,12 @@ class SimulatedMemberList extends MemberListRow {
 	 * database cannot know that its list has expired, which is a documented limit.
 	 */
 	boolean isExcluded(SimulatedMember member) {
-		long now = this.world.millis();
-		if (hasAllMembers(member) || (isUnavailable() && this.lastReply.getOrDefault(member, 0L) < this.lastExpiry)) {
-			this.lastComplete.put(member, now);
+		if (isUnavailable() && this.lastReply.getOrDefault(member, 0L) < this.lastExpiry) {
+			this.missing.remove(member);
 		}
-		return now - this.lastComplete.getOrDefault(member, now) > DETECTION_MILLIS;
+		return updateMissing(member).values()
+			.stream()
+			.anyMatch((since) -> this.world.millis() - since > DETECTION_MILLIS);
 	}
 
 	/**
