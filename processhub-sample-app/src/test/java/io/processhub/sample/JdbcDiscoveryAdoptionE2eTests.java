@@ -33,6 +33,7 @@ class JdbcDiscoveryAdoptionE2eTests {
 
 	@Test
 	void noCallFailsAndNoStateIsLostInTwoDeployments() throws SQLException {
+		UnpackedSample present = UnpackedSample.present();
 		Server database = Server.createTcpServer("-tcpPort", String.valueOf(FreePorts.next()), "-ifNotExists").start();
 		try {
 			cluster.startAnew(
@@ -40,7 +41,7 @@ class JdbcDiscoveryAdoptionE2eTests {
 			cluster.use(ReleasedSample::unpacked);
 			cluster.addNode();
 			cluster.ensureNodes(2);
-			cluster.use(UnpackedSample::present);
+			cluster.use(() -> present);
 			RollingRestart.under(
 					"to JDBC discovery", cluster.nodes(), (node) -> replace(node, JDBC,
 							"--processhub.cluster.members=127.0.0.1", "--processhub.cluster.ssl.mode=prefer"),
@@ -54,10 +55,9 @@ class JdbcDiscoveryAdoptionE2eTests {
 	}
 
 	private static SampleNode replace(SampleNode node, String... arguments) {
-		SampleNode successor = cluster.addNode(arguments);
 		node.terminate();
 		assertThat(node.awaitExit(Duration.ofSeconds(60))).isIn(0, 143);
-		return successor;
+		return cluster.addNode(arguments);
 	}
 
 }

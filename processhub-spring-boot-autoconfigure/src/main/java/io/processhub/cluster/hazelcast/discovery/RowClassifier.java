@@ -98,8 +98,17 @@ final class RowClassifier {
 		if (row.node().addresses().equals(local.node().addresses())) {
 			return Reason.SAME_ADDRESS;
 		}
-		return switch (this.ports.state(address)) {
-			case SILENT, ACTIVE -> Reason.JOINABLE;
+		State port = this.ports.state(address);
+		if (!seen.open) {
+			seen.openSince = seen.lastRecent;
+		}
+		seen.open = port.isOpen();
+		// Without a certificate, only a heartbeat since the port was found open shows
+		// that the address has not passed to another application
+		boolean identified = row.node().certificate() != null
+				|| row.age().compareTo(seen.lastRecent.minus(seen.openSince)) < 0;
+		return switch (port) {
+			case SILENT, ACTIVE -> identified ? Reason.JOINABLE : Reason.UNCERTAIN;
 			case REFUSED -> Reason.REFUSED;
 			case TIMED_OUT -> Reason.TIMED_OUT;
 			case UNKNOWN -> Reason.UNCERTAIN;
@@ -152,6 +161,10 @@ final class RowClassifier {
 		private final Duration first;
 
 		private Duration lastRecent;
+
+		private boolean open;
+
+		private Duration openSince = Duration.ZERO;
 
 		private boolean abandoned;
 

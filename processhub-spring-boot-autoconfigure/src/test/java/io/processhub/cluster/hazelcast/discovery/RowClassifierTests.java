@@ -35,11 +35,20 @@ class RowClassifierTests {
 	private final RowClassifier classifier = new RowClassifier("local", (address) -> this.port, Duration.ofSeconds(60));
 
 	@ParameterizedTest
-	@CsvSource({ "4,SILENT,JOINABLE", "4,REFUSED,REFUSED", "4,TIMED_OUT,TIMED_OUT", "4,UNKNOWN,UNCERTAIN", "5,REFUSED,",
-			"5,TIMED_OUT,", "5,UNKNOWN,UNCERTAIN", "5,SILENT,SUSPENDED", "86400,ACTIVE,SUSPENDED" })
+	@CsvSource({ "4,SILENT,UNCERTAIN", "4,REFUSED,REFUSED", "4,TIMED_OUT,TIMED_OUT", "4,UNKNOWN,UNCERTAIN",
+			"5,REFUSED,", "5,TIMED_OUT,", "5,UNKNOWN,UNCERTAIN", "5,SILENT,SUSPENDED", "86400,ACTIVE,SUSPENDED" })
 	void nodeIsDeadOnlyIfHeartbeatIsStaleAndPortIsClosed(int age, State state, @Nullable Reason expected) {
 		this.port = state;
 		assertThat(reasons(0, peer(age), LOCAL)).isEqualTo(Stream.ofNullable(expected).toList());
+	}
+
+	@Test
+	void nodeWithoutCertificateIsJoinedOnlyAfterHeartbeatWhileItsPortIsOpen() {
+		reasons(0, peer(0), LOCAL);
+		this.port = State.SILENT;
+		assertThat(reasons(2, peer(1), LOCAL)).containsExactly(Reason.UNCERTAIN);
+		assertThat(reasons(3, peer(2), LOCAL)).containsExactly(Reason.UNCERTAIN);
+		assertThat(reasons(4, peer(1), LOCAL)).containsExactly(Reason.JOINABLE);
 	}
 
 	@Test
