@@ -96,7 +96,7 @@ final class AwaitedNodeSearch implements RowClassifier.Ports, AutoCloseable {
 	@Override
 	public boolean isOtherProgram(Address address) {
 		// A member closes an idle connection only if it waits for a TLS handshake
-		return hasOtherLabel(address) || (!this.local.tls().test(address) && state(address) == State.ACTIVE);
+		return hasOtherLabel(address) || (!this.local.tls() && state(address) == State.ACTIVE);
 	}
 
 	private boolean hasOtherLabel(Address address) {
@@ -116,11 +116,11 @@ final class AwaitedNodeSearch implements RowClassifier.Ports, AutoCloseable {
 	 * @param address its address
 	 * @param cluster the name of its cluster
 	 * @param maxNoHeartbeat the timeout of its failure detection
-	 * @param tls tests whether it connects to an address with TLS
+	 * @param tls whether it accepts TLS, in any mode
 	 * @param connectedTo tests whether it has a connection to the member at an address
 	 * @param refusedBy tests whether the member at an address has another cluster name
 	 */
-	record LocalMember(String rowId, Address address, String cluster, Duration maxNoHeartbeat, Predicate<Address> tls,
+	record LocalMember(String rowId, Address address, String cluster, Duration maxNoHeartbeat, boolean tls,
 			Predicate<Address> connectedTo, Predicate<Address> refusedBy) {
 
 	}

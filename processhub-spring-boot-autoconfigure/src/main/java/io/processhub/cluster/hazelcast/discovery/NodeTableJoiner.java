@@ -268,7 +268,7 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 	private LocalMember localMember() {
 		return new LocalMember(this.registration.id(), this.node.getThisAddress(), this.config.getClusterName(),
 				Duration.ofMillis(this.node.getProperties().getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS)),
-				(address) -> TlsMember.connectsWithTls(this.node.hazelcastInstance, address),
+				TlsMember.acceptsTls(this.node.hazelcastInstance),
 				(address) -> this.node.getServer().getConnectionManager(EndpointQualifier.MEMBER).get(address) != null,
 				this::hasOtherClusterName);
 	}

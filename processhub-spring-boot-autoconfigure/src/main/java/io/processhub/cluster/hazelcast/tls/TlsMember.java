@@ -74,6 +74,13 @@ public final class TlsMember {
 	}
 
 	/**
+	 * Return whether a member, which may still be starting, accepts connections with TLS.
+	 */
+	public static boolean acceptsTls(HazelcastInstance instance) {
+		return instance.getUserContext().containsKey(SETTINGS);
+	}
+
+	/**
 	 * Return whether a member, which may still be starting, connects to an address with
 	 * TLS. May block briefly.
 	 */
