@@ -26,6 +26,11 @@ class JdbcDiscoveryAdoptionE2eTests {
 
 	private static final String JDBC = "--processhub.cluster.discovery=jdbc";
 
+	/**
+	 * The calls per second, each of which commits to a database on the same processors.
+	 */
+	private static final int RATE = 40;
+
 	@RegisterExtension
 	static final SampleCluster cluster = new SampleCluster("512m", "--sample.replay.enabled=false",
 			"--processhub.cluster.interface=127.0.0.1", RollingRestart.PATIENCE)
@@ -43,7 +48,7 @@ class JdbcDiscoveryAdoptionE2eTests {
 			cluster.ensureNodes(2);
 			cluster.use(() -> present);
 			RollingRestart.under(
-					"to JDBC discovery", cluster.nodes(), (node) -> replace(node, JDBC,
+					"to JDBC discovery", RATE, cluster.nodes(), (node) -> replace(node, JDBC,
 							"--processhub.cluster.members=127.0.0.1", "--processhub.cluster.ssl.mode=prefer"),
 					(node) -> replace(node, JDBC));
 			assertThat(cluster.nodes()).allSatisfy((node) -> assertThat(node.get("/actuator/health/processHub").body())
