@@ -7,6 +7,7 @@ package io.processhub.sample;
 
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
@@ -22,6 +23,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for {@link ClusterController}.
  */
+@Tag("integration")
 class ClusterControllerTests {
 
 	private static final HubNode LEFT = new HubNode("1", "left");

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -70,6 +71,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for {@link DeviceController} and {@link HubExceptionHandler}.
  */
+@Tag("integration")
 class DeviceControllerTests {
 
 	private static final HubNode NODE = new HubNode("1", "left");

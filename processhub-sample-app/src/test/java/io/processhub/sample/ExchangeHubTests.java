@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link Exchange} as a process of a hub.
  */
+@Tag("integration")
 @ProcessHubTest(properties = "sample.replay.enabled=false")
 @EnableConfigurationProperties(SampleProperties.class)
 @Import(LiveProcesses.class)

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link Room} as a process of a hub.
  */
+@Tag("integration")
 @ProcessHubTest(properties = "sample.replay.enabled=false")
 @EnableConfigurationProperties(SampleProperties.class)
 @Import(LiveProcesses.class)

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.ArgumentCaptor;
 
@@ -37,6 +38,7 @@ import static org.mockito.BDDMockito.then;
 /**
  * Tests for an application context that is below one with hubs.
  */
+@Tag("integration")
 class ChildContextTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()

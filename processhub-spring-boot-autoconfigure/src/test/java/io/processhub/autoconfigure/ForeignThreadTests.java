@@ -8,6 +8,7 @@ package io.processhub.autoconfigure;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for annotations that run a method of a process class on another thread.
  */
+@Tag("integration")
 @ExtendWith(OutputCaptureExtension.class)
 class ForeignThreadTests {
 

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.Mockito;
 
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link JdbcDiscoveryConfiguration}.
  */
+@Tag("integration")
 class JdbcDiscoveryConfigurationTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import com.hazelcast.core.HazelcastInstance;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the properties under {@code processhub.cluster.kubernetes}, with members on
  * loopback ports.
  */
+@Tag("integration")
 @ExtendWith(OutputCaptureExtension.class)
 class KubernetesConfigurationTests {
 

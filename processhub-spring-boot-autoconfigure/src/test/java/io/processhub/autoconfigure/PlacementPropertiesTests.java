@@ -8,6 +8,7 @@ package io.processhub.autoconfigure;
 import java.util.Map;
 import java.util.UUID;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the zone and the labels of a node, as an application sets them.
  */
+@Tag("integration")
 class PlacementPropertiesTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for environment variables and system properties that do not bind to the intended
  * configuration property.
  */
+@Tag("integration")
 @ExtendWith(OutputCaptureExtension.class)
 class UnknownPropertyTests {
 

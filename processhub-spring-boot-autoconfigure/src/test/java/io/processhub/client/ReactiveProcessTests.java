@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.tck.TestObservationRegistry;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.MDC;
@@ -62,6 +63,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /**
  * Tests for clients and handlers that return a {@link Mono}.
  */
+@Tag("integration")
 @ProcessHubTest(properties = { "processhub.messages.propagate=tenant", "processhub.observations.enabled=true" })
 @ContextConfiguration(classes = ReactiveProcessTests.Application.class)
 @ExtendWith(OutputCaptureExtension.class)

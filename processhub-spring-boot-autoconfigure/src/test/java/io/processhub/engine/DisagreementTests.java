@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -38,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for nodes of one hub that have other settings, or speak another version of the
  * messages: they leave each other's processes alone, and nothing is lost.
  */
+@Tag("integration")
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
 class DisagreementTests {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.HubFuture;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for rows and idempotency keys that an open transaction has locked.
  */
+@Tag("integration")
 class LockedRowsTests {
 
 	private static final Duration SECOND = Duration.ofSeconds(1);

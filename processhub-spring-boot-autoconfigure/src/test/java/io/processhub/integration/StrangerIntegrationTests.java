@@ -40,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for members of the cluster that do not run the hub, or do not even know it.
  */
+@Tag("integration")
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
 class StrangerIntegrationTests {

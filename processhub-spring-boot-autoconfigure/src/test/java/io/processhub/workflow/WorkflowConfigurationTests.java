@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for the mistakes that are refused at startup, and for stores without workflows.
  */
+@Tag("integration")
 class WorkflowConfigurationTests {
 
 	private final ApplicationContextRunner withoutStore = new ApplicationContextRunner()

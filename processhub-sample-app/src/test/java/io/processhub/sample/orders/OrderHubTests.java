@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for the order saga, in manual time.
  */
+@Tag("integration")
 @ProcessHubTest(useDefaultFilters = false, verifySerialization = true)
 @ActiveProfiles("orders")
 @Import({ OrderProcess.class, WarehouseProcess.class, Payments.class, OrderHubTests.ManualProvider.class,

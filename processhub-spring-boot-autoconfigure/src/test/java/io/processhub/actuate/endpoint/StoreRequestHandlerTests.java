@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -24,6 +25,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for {@link StoreRequestHandler} when the store cannot answer.
  */
+@Tag("integration")
 class StoreRequestHandlerTests {
 
 	private final ProcessHubOperations hub = mock(ProcessHubOperations.class);

@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for a dashboard that has the same path as the Actuator endpoint.
  */
+@Tag("integration")
 @SpringBootTest(classes = DashboardBesideEndpointTests.Application.class, webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = { "spring.main.web-application-type=servlet", "processhub.dashboard.enabled=true",
 				"management.endpoints.web.base-path=/", "management.endpoints.web.exposure.include=processhub" })

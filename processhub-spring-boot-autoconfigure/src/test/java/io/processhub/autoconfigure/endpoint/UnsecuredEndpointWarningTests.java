@@ -7,6 +7,7 @@ package io.processhub.autoconfigure.endpoint;
 
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for {@link UnsecuredEndpointWarning}.
  */
+@Tag("integration")
 @ExtendWith(OutputCaptureExtension.class)
 class UnsecuredEndpointWarningTests {
 

@@ -7,6 +7,7 @@ package io.processhub.autoconfigure.store;
 
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
  * Tests for the selection of {@code store-quorum}, and for the tables that it and the
  * discovery {@code jdbc} need.
  */
+@Tag("integration")
 class StoreQuorumConfigurationTests {
 
 	private static final String DISCOVERY = "processhub.cluster.discovery=jdbc";

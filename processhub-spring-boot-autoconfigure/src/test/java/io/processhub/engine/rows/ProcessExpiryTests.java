@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.Answers;
 
@@ -47,6 +48,7 @@ import static org.mockito.Mockito.spy;
 /**
  * Tests that {@link ProcessExpiry} gets past a removal that hangs or fails.
  */
+@Tag("integration")
 class ProcessExpiryTests {
 
 	private final ManualTime time = new ManualTime();

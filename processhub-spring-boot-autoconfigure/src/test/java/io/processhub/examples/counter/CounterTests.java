@@ -8,6 +8,7 @@ package io.processhub.examples.counter;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of {@link Counter} and {@link CounterController}.
  */
+@Tag("integration")
 @SpringBootTest
 @AutoConfigureTestProcessHub
 class CounterTests {

@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link SecurityConfiguration} on a real server.
  */
+@Tag("integration")
 @SpringBootTest(classes = { SecurityConfiguration.class, SecurityConfigurationTests.Application.class },
 		webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = { "spring.config.import=classpath:io/processhub/examples/operating/web.yml",

@@ -8,6 +8,7 @@ package io.processhub.examples.orders;
 import java.time.Duration;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  *
  * @see StoredOrdersTests
  */
+@Tag("integration")
 @ProcessHubTest(properties = "processhub.messages.retry.max-attempts=1")
 class OrdersTests {
 

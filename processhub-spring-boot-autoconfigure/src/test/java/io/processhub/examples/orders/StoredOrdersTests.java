@@ -33,6 +33,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for {@link Orders}, with the store in the database of the application.
  */
+@Tag("integration")
 class StoredOrdersTests {
 
 	@Nested

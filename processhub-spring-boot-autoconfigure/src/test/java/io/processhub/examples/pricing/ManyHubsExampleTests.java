@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests of an application with two hubs of different strategies.
  */
+@Tag("integration")
 @SpringBootTest(properties = "spring.config.location=classpath:/io/processhub/examples/pricing/application.yml")
 @AutoConfigureTestProcessHub
 class ManyHubsExampleTests {

@@ -19,6 +19,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -45,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for members that find each other through Kubernetes. Each has a loopback address
  * of its own, as pods have, and all have the same port.
  */
+@Tag("integration")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "Other systems have one loopback address")
 @ExtendWith(OutputCaptureExtension.class)
 class KubernetesDiscoveryTests {

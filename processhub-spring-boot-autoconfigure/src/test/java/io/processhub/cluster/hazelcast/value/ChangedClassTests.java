@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import com.hazelcast.config.Config;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * one that receives them, as while a new version of an application is rolled out. By
  * default, records go as the first release sends them.
  */
+@Tag("integration")
 class ChangedClassTests {
 
 	private static final String IMPORTS = """

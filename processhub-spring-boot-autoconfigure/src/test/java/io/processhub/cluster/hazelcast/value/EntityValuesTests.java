@@ -21,6 +21,7 @@ import org.hibernate.cfg.Configuration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.MessageSerializationException;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for entities that Hibernate has loaded as values between nodes.
  */
+@Tag("integration")
 class EntityValuesTests {
 
 	private static SessionFactory sessions;

@@ -7,6 +7,7 @@ package io.processhub.examples.tutorial.complete;
 
 import java.time.Duration;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import static org.awaitility.Awaitility.await;
  * Sends the HTTP requests of the tutorial to the whole application, with its
  * configuration file and with H2 in place of PostgreSQL.
  */
+@Tag("integration")
 @SpringBootTest(properties = { "spring.config.location=classpath:/io/processhub/examples/tutorial/application.yml",
 		"spring.datasource.url=jdbc:h2:mem:tutorial", "POSTGRES_PASSWORD=", "processhub.warm-up=false",
 		"processhub.hubs.default.call-timeout=30s" })
