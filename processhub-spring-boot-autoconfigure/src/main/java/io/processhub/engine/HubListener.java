@@ -92,7 +92,8 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	@Override
 	public void changed(@Nullable ProcessRecord before, RegistryChange change) {
 		this.hub.router.registryChanged(change.id());
-		this.hub.instances.registryChanged(change);
+		this.hub.instances.registryChanged(change,
+				before != null && this.hub.replicated.isReplicated(before.spec().type()));
 		this.hub.events.registryChanged(before, change);
 		this.hub.history.registryChanged(before, change.record());
 		this.hub.sharedCopies.registryChanged(before, change);

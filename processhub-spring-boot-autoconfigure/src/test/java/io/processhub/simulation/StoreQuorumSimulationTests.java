@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.processhub.annotation.Durability;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Simulates {@code store-quorum} under overlapping partitions, pauses, node losses and
  * failures of the database.
@@ -49,6 +51,16 @@ class StoreQuorumSimulationTests {
 	void acknowledgedChangesSurviveWhileNodesComeAndGo() {
 		QuorumSimulationTests.assertStrictly("CLUSTER, a changing number of nodes, StoreQuorum", new ChurnPlan(),
 				SEEDS);
+	}
+
+	/**
+	 * In this course, the winning side loses the record of a process while a reply of
+	 * that process waits for its write.
+	 */
+	@Test
+	void instanceWhoseRecordIsLostReleasesNoUnsavedReply() {
+		SimulationPlan plan = new ChurnPlan();
+		assertThat(SimulationRun.of(plan.course(1798584148), plan).failure()).isNull();
 	}
 
 	@Test

@@ -97,8 +97,9 @@ public final class InstanceReview {
 	 * React to a registry change. Stops the instance of a process that was removed or
 	 * assigned to another node, and triggers a sweep if the process should run here but
 	 * does not.
+	 * @param replicated whether the state of the process is replicated under a quorum
 	 */
-	public void registryChanged(RegistryChange change) {
+	public void registryChanged(RegistryChange change, boolean replicated) {
 		if (!this.readiness.isRunning()) {
 			return;
 		}
@@ -127,7 +128,11 @@ public final class InstanceReview {
 		}
 		long since = (elsewhere != null) ? elsewhere.epoch() : change.revision();
 		if (here != null && here.epoch() < since && !this.busy.contains(process)) {
-			StopReason reason = (elsewhere != null) ? StopReason.FENCED
+			// A record that disappears without a tombstone may return with the other side
+			// of a partition. STOPPED would release replies whose state was not
+			// replicated
+			boolean mayReturn = change.incarnation() == 0 && replicated;
+			StopReason reason = (elsewhere != null || mayReturn) ? StopReason.FENCED
 					: this.supervisor.stopReasonWithoutEntry(process);
 			this.context.background().execute(() -> this.supervisor.stop(Map.of(process, here.epoch()), reason));
 		}
