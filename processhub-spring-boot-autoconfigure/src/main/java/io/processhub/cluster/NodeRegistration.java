@@ -146,6 +146,13 @@ public final class NodeRegistration implements AutoCloseable {
 		return this.snapshot;
 	}
 
+	/**
+	 * Return whether the heartbeat of a row shows that its node is running.
+	 */
+	public static boolean isRecent(Row row) {
+		return row.age().compareTo(STALE_AGE) < 0;
+	}
+
 	public @Nullable String databaseUrl() {
 		return this.table.url();
 	}
@@ -208,8 +215,7 @@ public final class NodeRegistration implements AutoCloseable {
 		 * of a database outage.
 		 */
 		public boolean mayBeRunning(Row row) {
-			return row.age().compareTo(STALE_AGE) < 0
-					|| (this.interrupted && this.availableFor.compareTo(RECOVERY_TIME) < 0);
+			return isRecent(row) || (this.interrupted && this.availableFor.compareTo(RECOVERY_TIME) < 0);
 		}
 
 	}

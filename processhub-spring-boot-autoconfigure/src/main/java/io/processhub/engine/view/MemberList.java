@@ -21,7 +21,7 @@ import io.processhub.HubNode;
 import io.processhub.wire.WireException;
 
 /**
- * One version of the member list of {@code store-quorum}.
+ * An immutable snapshot of the member list of {@code store-quorum}.
  *
  * @param version increases with each compare-and-set
  * @param generation increases whenever nodes begin without the replicated state of the

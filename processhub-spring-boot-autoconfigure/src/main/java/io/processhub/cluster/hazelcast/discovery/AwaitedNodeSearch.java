@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 
 import com.hazelcast.cluster.Address;
 
+import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.NodeRegistration.Snapshot;
 import io.processhub.cluster.hazelcast.discovery.AwaitedNode.Reason;
 import io.processhub.cluster.hazelcast.discovery.PortMonitor.State;
@@ -63,7 +64,7 @@ final class AwaitedNodeSearch implements RowClassifier.Ports, AutoCloseable {
 		Set<Address> unregistered = new LinkedHashSet<>(this.configured);
 		table.rows()
 			.stream()
-			.filter(RowClassifier::isRecent)
+			.filter(NodeRegistration::isRecent)
 			.forEach((row) -> NodeTableDiscovery.addresses(row).forEach(unregistered::remove));
 		unregistered.removeIf(this.local.refusedBy());
 		for (Address address : unregistered) {

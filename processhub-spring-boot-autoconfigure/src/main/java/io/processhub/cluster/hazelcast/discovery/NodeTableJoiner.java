@@ -261,7 +261,7 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 	public boolean isBlacklisted(Address address) {
 		return super.isBlacklisted(address) || this.registration.rows()
 			.stream()
-			.anyMatch((row) -> !row.node().joined() && RowClassifier.isRecent(row)
+			.anyMatch((row) -> !row.node().joined() && NodeRegistration.isRecent(row)
 					&& row.node().addresses().contains(MemberAddresses.format(address)));
 	}
 

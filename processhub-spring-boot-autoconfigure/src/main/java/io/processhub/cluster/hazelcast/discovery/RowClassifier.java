@@ -51,10 +51,6 @@ final class RowClassifier {
 		this.suspensionTimeout = suspensionTimeout;
 	}
 
-	static boolean isRecent(Row row) {
-		return row.age().compareTo(NodeRegistration.STALE_AGE) < 0;
-	}
-
 	/**
 	 * Return the nodes to wait for.
 	 * @param table a current read of the table
@@ -74,9 +70,9 @@ final class RowClassifier {
 				Reason reason;
 				if (!row.node().joined()) {
 					boolean earlier = table.rows().indexOf(row) < table.rows().indexOf(local);
-					reason = (earlier && isRecent(row)) ? Reason.STARTING : null;
+					reason = (earlier && NodeRegistration.isRecent(row)) ? Reason.STARTING : null;
 				}
-				else if (isRecent(row)) {
+				else if (NodeRegistration.isRecent(row)) {
 					seen.lastRecent = elapsed;
 					reason = classifyRecent(row, address, local, seen);
 				}
@@ -119,7 +115,8 @@ final class RowClassifier {
 			Duration elapsed) {
 		boolean reused = table.rows()
 			.stream()
-			.anyMatch((other) -> isRecent(other) && other.node().addresses().equals(row.node().addresses()));
+			.anyMatch((other) -> NodeRegistration.isRecent(other)
+					&& other.node().addresses().equals(row.node().addresses()));
 		State port = reused ? State.REFUSED : this.ports.state(address);
 		if (port.isOpen() && !this.ports.isOtherProgram(address)) {
 			if (elapsed.minus(seen.lastRecent).compareTo(this.suspensionTimeout) < 0) {
