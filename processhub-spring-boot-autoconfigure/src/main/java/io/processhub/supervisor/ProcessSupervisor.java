@@ -56,6 +56,8 @@ import io.processhub.time.HubScheduler.Cancellable;
  */
 public final class ProcessSupervisor {
 
+	private static final Duration STOP_REQUEST_TIMEOUT = Duration.ofMillis(250);
+
 	private final SupervisorContext context;
 
 	private final CallingProcesses callers;
@@ -652,15 +654,27 @@ public final class ProcessSupervisor {
 	}
 
 	/**
-	 * Return the stop reason for an instance whose process no longer has a directory
-	 * entry. This is normally {@code STOPPED}, but {@code FENCED} for a process that
-	 * supports passivation. The entry of such a process may be missing only because
-	 * another instance was passivated, in which case the process and its state still
-	 * exist.
+	 * Stop an instance whose process no longer has a directory entry. The reason is
+	 * {@code STOPPED}, which releases the replies that wait for a write, unless the
+	 * process may still exist. The entry of a process that supports passivation, for
+	 * example, may be missing only because another instance was passivated.
+	 * @param mayReturn whether the process is replicated under a quorum, and its removal
+	 * is unconfirmed. The entry may then return with the other side of a partition, so
+	 * the instance is fenced unless a request to stop it arrives shortly
+	 * @return completes when the instance has stopped
 	 */
-	public StopReason stopReasonWithoutEntry(String id) {
+	public CompletionStage<Void> stopWithoutEntry(String id, long epoch, boolean mayReturn) {
+		Map<String, Long> instance = Map.of(id, epoch);
 		Cell cell = this.context.cells.get(id);
-		return (cell != null && cell.type().idle(id) != null) ? StopReason.FENCED : StopReason.STOPPED;
+		if (cell != null && cell.type().idle(id) != null) {
+			return stop(instance, StopReason.FENCED);
+		}
+		if (!mayReturn) {
+			return stop(instance, StopReason.STOPPED);
+		}
+		CompletableFuture<Boolean> waited = new CompletableFuture<>();
+		this.context.scheduler.schedule(STOP_REQUEST_TIMEOUT, () -> waited.complete(true));
+		return waited.thenCompose((elapsed) -> stop(instance, StopReason.FENCED));
 	}
 
 	/**

@@ -18,6 +18,7 @@ import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotOperation;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.writer.DirectoryStateWriter;
+import io.processhub.strategy.partition.StaticQuorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -120,6 +121,21 @@ class DirectoryStateWriterTests {
 		this.cluster.dropHeldUp();
 		this.cluster.advance(Duration.ofSeconds(11));
 		assertThat(call).isCompleted();
+	}
+
+	@Test
+	void replicatedCallIsNotAcknowledgedIfItsRecordDisappears() {
+		TestCluster replicated = new TestCluster();
+		replicated.durability = Durability.CLUSTER;
+		replicated.partitionTolerance = new StaticQuorum(2, false);
+		Member owner = replicated.join("m1");
+		replicated.join("m2");
+		replicated.advance(Duration.ofSeconds(1));
+		String id = replicated.startOn(owner);
+		replicated.await(owner.parts().directory().change(List.of(new SlotOperation.Remove(id, 0))));
+		CompletableFuture<?> call = owner.hub.call(id, "add");
+		replicated.advance(Duration.ofSeconds(10));
+		assertThat(call).isCompletedExceptionally();
 	}
 
 	private void kill(Member member) {

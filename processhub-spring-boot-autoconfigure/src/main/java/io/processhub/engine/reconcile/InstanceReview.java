@@ -128,13 +128,14 @@ public final class InstanceReview {
 		}
 		long since = (elsewhere != null) ? elsewhere.epoch() : change.revision();
 		if (here != null && here.epoch() < since && !this.busy.contains(process)) {
-			// A record that disappears without a tombstone may return with the other side
-			// of a partition. STOPPED would release replies whose state was not
-			// replicated
-			boolean mayReturn = change.incarnation() == 0 && replicated;
-			StopReason reason = (elsewhere != null || mayReturn) ? StopReason.FENCED
-					: this.supervisor.stopReasonWithoutEntry(process);
-			this.context.background().execute(() -> this.supervisor.stop(Map.of(process, here.epoch()), reason));
+			this.context.background().execute(() -> {
+				if (elsewhere != null) {
+					this.supervisor.stop(Map.of(process, here.epoch()), StopReason.FENCED);
+				}
+				else {
+					this.supervisor.stopWithoutEntry(process, here.epoch(), replicated && change.incarnation() == 0);
+				}
+			});
 		}
 	}
 

@@ -235,7 +235,7 @@ final class StateLeases {
 			return null;
 		}
 		if (entry == null || entry.lease.token() != assignment.token() || entry.isAcquiring()) {
-			stop(id, assignment.epoch());
+			stop(id, assignment, assignment.epoch());
 			return null;
 		}
 		return entry.lease;
@@ -249,14 +249,17 @@ final class StateLeases {
 		// stops it
 		if (entry != null && entry.lease == lease && assignment != null && assignment.token() == lease.token()
 				&& !this.fence.supervisor().isSuspended(lease.id(), assignment.replica())) {
-			stop(lease.id(), ANY_EPOCH);
+			stop(lease.id(), assignment, ANY_EPOCH);
 		}
 	}
 
-	private void stop(String id, long epoch) {
-		StopReason reason = (this.registry.get(id) != null) ? StopReason.FENCED
-				: this.fence.supervisor().stopReasonWithoutEntry(id);
-		this.fence.stop(id, epoch, reason);
+	private void stop(String id, Assignment assignment, long epoch) {
+		if (this.registry.get(id) != null) {
+			this.fence.stop(id, epoch, StopReason.FENCED);
+		}
+		else {
+			this.fence.stopWithoutEntry(id, assignment.epoch(), true);
+		}
 	}
 
 	boolean isFailing() {

@@ -266,12 +266,14 @@ public final class DirectoryStateWriter implements StateWriter {
 			return (write.mode() == Mode.SAME_EPOCH) ? null : write.under(current.epoch());
 		}
 		InstanceCheck check = InstanceCheck.of(here, current, this.context.node().id());
-		if (current != null && check == InstanceCheck.AHEAD) {
+		if (current == null) {
+			this.fence.stopWithoutEntry(write.id(), here.epoch(), write.mode() == Mode.SECONDARY);
+		}
+		else if (check == InstanceCheck.AHEAD) {
 			this.synchronizer.restoreAssignments(List.of(current.withAssignment(here.epoch(), here.token())));
 		}
 		else if (check != InstanceCheck.CURRENT) {
-			this.fence.stop(write.id(), here.epoch(),
-					(current != null) ? StopReason.FENCED : this.fence.supervisor().stopReasonWithoutEntry(write.id()));
+			this.fence.stop(write.id(), here.epoch(), StopReason.FENCED);
 		}
 		return write;
 	}

@@ -31,9 +31,22 @@ public record Fence(ProcessSupervisor supervisor, ReconcileTrigger trigger, HubM
 	}
 
 	public void stop(String id, long epoch, StopReason reason) {
+		report(id, epoch);
+		this.supervisor.stop(Map.of(id, epoch), reason).thenRun(this.trigger::sweep);
+	}
+
+	/**
+	 * Stop an instance whose write has found no directory entry.
+	 * @param replicated whether the state of the process is replicated under a quorum
+	 */
+	public void stopWithoutEntry(String id, long epoch, boolean replicated) {
+		report(id, epoch);
+		this.supervisor.stopWithoutEntry(id, epoch, replicated).thenRun(this.trigger::sweep);
+	}
+
+	private void report(String id, long epoch) {
 		this.monitor.fenced();
 		this.listener.accept(id, epoch);
-		this.supervisor.stop(Map.of(id, epoch), reason).thenRun(this.trigger::sweep);
 	}
 
 }

@@ -50,6 +50,15 @@ class StateLeaseTests extends AbstractRegisterTests {
 	}
 
 	@Test
+	void supersededInstanceWhoseRecordIsLostIsFenced() {
+		ListInstance stale = startAndAppend(this.a, "x");
+		startAndAppend(this.c, "y");
+		this.a.unregister(0);
+		assertThat(this.cluster.completes(stale.append("z"))).isFalse();
+		assertThat(this.a.supervisor.stops).containsExactly(StopReason.FENCED);
+	}
+
+	@Test
 	void instanceContinuesAfterACompetitorHasOnlyPrepared() {
 		ListInstance owner = startAndAppend(this.a, "x");
 		this.c.activate();

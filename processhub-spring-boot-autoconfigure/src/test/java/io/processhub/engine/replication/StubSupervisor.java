@@ -8,6 +8,7 @@ package io.processhub.engine.replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 import org.mockito.Mockito;
@@ -52,14 +53,16 @@ final class StubSupervisor {
 				this.requestedSnapshots.addAll(call.getArgument(0));
 				yield null;
 			}
-			case "stopReasonWithoutEntry" -> StopReason.STOPPED;
-			case "stop" -> {
-				this.instance = null;
-				this.stops.add(call.getArgument(1));
-				yield CompletableFuture.completedStage(null);
-			}
+			case "stopWithoutEntry" -> stop(call.<Boolean>getArgument(2) ? StopReason.FENCED : StopReason.STOPPED);
+			case "stop" -> stop(call.getArgument(1));
 			default -> throw new AssertionError("Unexpected call of " + call.getMethod());
 		};
+	}
+
+	private CompletionStage<Void> stop(StopReason reason) {
+		this.instance = null;
+		this.stops.add(reason);
+		return CompletableFuture.completedStage(null);
 	}
 
 }
