@@ -58,6 +58,11 @@ class SimulatedMemberList extends MemberListRow {
 
 	private Predicate<SimulatedMember> disconnected = (member) -> false;
 
+	/**
+	 * The listed members at the time of the last reply to each node.
+	 */
+	private final Map<SimulatedMember, List<String>> reportedMembers = new HashMap<>();
+
 	private long lastOutage = Long.MIN_VALUE;
 
 	private long lastExpiry = Long.MIN_VALUE;
@@ -90,6 +95,7 @@ class SimulatedMemberList extends MemberListRow {
 		else {
 			this.lastReply.put(member, this.world.millis());
 			member.later(latency(), request.execute());
+			this.reportedMembers.put(member, memberIds());
 		}
 	}
 
@@ -205,8 +211,22 @@ class SimulatedMemberList extends MemberListRow {
 	 * the others are a minority or cannot ask the database.
 	 */
 	boolean mayLackQuorum() {
-		long gone = find(memberIds()).filter((member) -> !member.isAlive()).count();
-		return gone > 0 && (isUnavailable() || 2 * gone > memberIds().size());
+		long gone = countGone(memberIds());
+		return isUnavailable() ? gone > 0 || isRemovalUnknown() : 2 * gone > memberIds().size();
+	}
+
+	/**
+	 * Return whether a node that is gone has been removed from the list, but no remaining
+	 * node has had a reply from the database since.
+	 */
+	private boolean isRemovalUnknown() {
+		return this.reportedMembers.entrySet()
+			.stream()
+			.noneMatch((reported) -> reported.getKey().isAlive() && countGone(reported.getValue()) == 0);
+	}
+
+	private long countGone(List<String> ids) {
+		return find(ids).filter((member) -> !member.isAlive()).count();
 	}
 
 	boolean hasLostAllNodesInSync() {
