@@ -51,8 +51,6 @@ public final class ReplicatedStates {
 	 */
 	public static final Duration CLEAN_INTERVAL = Duration.ofSeconds(15);
 
-	private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
-
 	private static final int BATCH = 500;
 
 	private static final Duration BATCH_TIMEOUT = Duration.ofMillis(500);
@@ -343,12 +341,11 @@ public final class ReplicatedStates {
 	 * @return completes when the holder sets have been copied, or at the deadline
 	 */
 	public CompletionStage<Void> catchUp(long deadline) {
-		Cluster cluster = this.nodes.cluster();
-		boolean possible = cluster.replication().isUsed() && cluster.quorum() && !this.roster.isBlocked();
-		if (!possible || this.roster.isInformed() || this.context.now() - deadline > 0) {
-			return CompletableFuture.completedStage(null);
-		}
-		return this.context.after(CHECK_INTERVAL, () -> catchUp(deadline));
+		return TimeLimit.await(this.context, () -> {
+			Cluster cluster = this.nodes.cluster();
+			boolean possible = cluster.replication().isUsed() && cluster.quorum() && !this.roster.isBlocked();
+			return !possible || this.roster.isInformed();
+		}, deadline);
 	}
 
 	/**
@@ -357,11 +354,13 @@ public final class ReplicatedStates {
 	 * @return completes when the state has been copied, or at the deadline
 	 */
 	public CompletionStage<Void> handOff(long deadline) {
-		if (this.context.now() - deadline > 0 || !this.maintenance.hasCopiesToHandOff()) {
-			return CompletableFuture.completedStage(null);
-		}
-		this.maintenance.wake();
-		return this.context.after(CHECK_INTERVAL, () -> handOff(deadline));
+		return TimeLimit.await(this.context, () -> {
+			boolean pending = this.maintenance.hasCopiesToHandOff();
+			if (pending) {
+				this.maintenance.wake();
+			}
+			return !pending;
+		}, deadline);
 	}
 
 	public void close() {

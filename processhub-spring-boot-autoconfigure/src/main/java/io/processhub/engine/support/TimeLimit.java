@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
@@ -25,6 +26,8 @@ public final class TimeLimit {
 	private static final Log logger = LogFactory.getLog(TimeLimit.class);
 
 	private static final Duration SHORTEST = Duration.ofNanos(1);
+
+	private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
 
 	private TimeLimit() {
 	}
@@ -96,6 +99,18 @@ public final class TimeLimit {
 	private static ProcessUnavailableException directoryTimeoutException(HubContext context) {
 		return new ProcessUnavailableException(context.hubId(), null,
 				"The directory of hub '%s' did not answer in time".formatted(context.hubId()));
+	}
+
+	/**
+	 * Check a condition repeatedly.
+	 * @param deadline the deadline on the monotonic clock
+	 * @return completes when the condition is met, or at the deadline
+	 */
+	public static CompletionStage<Void> await(HubContext context, BooleanSupplier condition, long deadline) {
+		if (context.now() - deadline > 0 || condition.getAsBoolean()) {
+			return CompletableFuture.completedStage(null);
+		}
+		return context.after(CHECK_INTERVAL, () -> await(context, condition, deadline));
 	}
 
 	/**

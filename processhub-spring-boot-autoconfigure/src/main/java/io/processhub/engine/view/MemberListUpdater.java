@@ -46,8 +46,6 @@ public final class MemberListUpdater {
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
-	private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
-
 	private static final Duration ROLL_CALL_TIMEOUT = Duration.ofSeconds(1);
 
 	private static final Duration STORE_TIMEOUT = Duration.ofSeconds(3);
@@ -182,12 +180,10 @@ public final class MemberListUpdater {
 	}
 
 	private CompletionStage<Boolean> await(BooleanSupplier condition, Duration timeout) {
-		boolean met = condition.getAsBoolean();
-		if (met || timeout.isNegative() || !this.running) {
-			return CompletableFuture.completedStage(met);
-		}
-		long deadline = this.context.now() + timeout.toNanos();
-		return this.context.after(CHECK_INTERVAL, () -> await(condition, TimeLimit.remaining(this.context, deadline)));
+		return TimeLimit
+			.await(this.context, () -> !this.running || condition.getAsBoolean(),
+					this.context.now() + timeout.toNanos())
+			.thenApply((ended) -> condition.getAsBoolean());
 	}
 
 	private CompletionStage<?> round() {
@@ -322,8 +318,8 @@ public final class MemberListUpdater {
 		Long outage = this.lastOutage;
 		Duration silence = (outage != null)
 				? Collections.min(List.of(stored.age(), Duration.ofNanos(this.context.now() - outage))) : stored.age();
-		return new RollCall(own, side, this.quorum.expiry()).nextList(silence.isNegative() ? Duration.ZERO : silence,
-				this.resetting);
+		return new RollCall(own, side, this.quorum.expiry(), cluster.replication().isUsed())
+			.nextList(silence.isNegative() ? Duration.ZERO : silence, this.resetting);
 	}
 
 	/**

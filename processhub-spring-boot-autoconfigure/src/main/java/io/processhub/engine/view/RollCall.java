@@ -22,8 +22,9 @@ import io.processhub.HubNode;
  * @param own the view of this node, which has the newest list
  * @param side the views of the nodes that have replied, including this node
  * @param expiry how long a list must have had no heartbeat before any node may replace it
+ * @param replicated whether the hub has replicated state
  */
-record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration expiry) {
+record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration expiry, boolean replicated) {
 
 	/**
 	 * How long a list must have had no heartbeat before a minority of its members may
@@ -70,8 +71,9 @@ record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration 
 		}
 		List<HubNode> required = this.own.required();
 		List<HubNode> present = required.stream().filter(this.side::containsKey).toList();
-		if (!present.contains(this.own.node())
-				|| (required.stream().anyMatch(this::isInSync) && present.stream().noneMatch(this::isInSync))) {
+		boolean lacksState = this.replicated && required.stream().anyMatch(this::isInSync)
+				&& present.stream().noneMatch(this::isInSync);
+		if (!present.contains(this.own.node()) || lacksState) {
 			return this.expiry;
 		}
 		return (2 * present.size() >= required.size()) ? Duration.ZERO : MINORITY_DELAY;

@@ -1,0 +1,48 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.view;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.junit.jupiter.api.Test;
+
+import io.processhub.HubNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link RollCall}.
+ */
+class RollCallTests {
+
+	private static final Duration EXPIRY = Duration.ofSeconds(10);
+
+	private final HubNode crashed = new HubNode("1", "crashed");
+
+	private final HubNode joined = new HubNode("2", "joined");
+
+	@Test
+	void memberThatLacksTheReplicatedStateWaitsForTheExpiry() {
+		assertThat(rollCall(true).nextList(EXPIRY.minusMillis(1), false)).isNull();
+		assertThat(rollCall(true).nextList(EXPIRY, false).members()).containsOnlyKeys(this.joined);
+	}
+
+	@Test
+	void newMemberOfAHubWithoutReplicatedStateContinuesAtOnce() {
+		assertThat(rollCall(false).nextList(Duration.ZERO, false).members()).containsOnlyKeys(this.joined);
+	}
+
+	private RollCall rollCall(boolean replicated) {
+		MemberList list = new MemberList(2, 0, Map.of(this.crashed, 1L, this.joined, 2L), List.of(this.crashed));
+		MemberListView view = new MemberListView(this.joined, list, Set.of(), Set.of(this.joined.id()), 0, false, true,
+				false, false);
+		return new RollCall(view, Map.of(this.joined, view), EXPIRY, replicated);
+	}
+
+}
