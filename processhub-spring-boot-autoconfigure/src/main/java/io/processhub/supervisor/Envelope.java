@@ -80,7 +80,8 @@ public interface Envelope {
 	}
 
 	/**
-	 * Return the deduplication id of a call that may be retried if this node fails.
+	 * Return the deduplication id of a call that may be retried on another instance.
+	 * Every invocation returns the same id.
 	 * @return the id, or 0 if the call is never retried
 	 */
 	default long callId() {

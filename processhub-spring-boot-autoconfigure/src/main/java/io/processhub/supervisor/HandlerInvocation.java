@@ -175,7 +175,7 @@ final class HandlerInvocation {
 			return finishMessage(Outcome.undeliverable(this.context, this.cell.id, this.envelope,
 					this.context.stateMonitor.refuse(this.instance)));
 		}
-		RecordedReply recorded = this.persistence.findReply(this.envelope.callId(), this.envelope.isRetried());
+		RecordedReply recorded = findReply(handler);
 		if (recorded != null) {
 			HandlerOutput output = new HandlerOutput(this.cell, replay(recorded), List.of(), 0);
 			return output.proceed(this.persistence.afterDuplicate(output));
@@ -215,6 +215,16 @@ final class HandlerInvocation {
 		this.observation.end(outcome.error());
 		recordEnd(now);
 		return finishMessage(outcome);
+	}
+
+	/**
+	 * Return the recorded reply if the call has been handled before. The id is requested
+	 * only where deduplication needs it, because assigning one slows down a local call.
+	 */
+	private @Nullable RecordedReply findReply(MessageHandler handler) {
+		boolean retried = this.envelope.isRetried();
+		return (this.persistence.gatesOutput() && (retried || !handler.isReadOnly()))
+				? this.persistence.findReply(this.envelope.callId(), retried) : null;
 	}
 
 	private void recordEnd(long now) {

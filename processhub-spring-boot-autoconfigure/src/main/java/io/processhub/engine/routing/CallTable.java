@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
+import io.processhub.ProcessNotFoundException;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.PayloadSerializer;
@@ -125,6 +126,11 @@ public final class CallTable {
 		ProcessHubException failure = FailureCode.read(this.context.hubId(), call.processId(), frame.body());
 		if (failure instanceof ProcessCallException thrown && frame.body().remaining() > 0) {
 			replied(call, new SerializedReply(frame.body().readBytes(), thrown));
+		}
+		else if (failure instanceof ProcessNotFoundException && frame.body().remaining() > 0
+				&& frame.body().readBoolean()) {
+			// The handler has thrown the exception, so the called process is not missing
+			call.failWithoutRetry(failure);
 		}
 		else {
 			call.fail(failure);

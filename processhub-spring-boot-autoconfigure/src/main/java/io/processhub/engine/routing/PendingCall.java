@@ -66,7 +66,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	 */
 	private volatile long reserved;
 
-	private long correlation;
+	private volatile long correlation;
 
 	private int waitingSince;
 
@@ -260,8 +260,16 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 		return observation().trace();
 	}
 
+	/**
+	 * Return the id of the call, assigning it on first use. A local handler can run
+	 * before the caller has registered the call, and must record the id that a retry will
+	 * have.
+	 */
 	@Override
 	public long callId() {
+		if (this.correlation == 0) {
+			this.router.table().track(this);
+		}
 		return this.correlation;
 	}
 
@@ -290,8 +298,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	 * @param stamp the scheduler's time stamp at which the wait begins
 	 */
 	void waitFor(long correlation, int stamp) {
-		this.correlation = correlation;
 		this.waitingSince = stamp;
+		this.correlation = correlation;
 	}
 
 	int waitingSince() {
@@ -596,6 +604,10 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 			this.router.create(this);
 			return;
 		}
+		failWithoutRetry(error);
+	}
+
+	void failWithoutRetry(Throwable error) {
 		ProcessHubException failure = DeliveryErrors
 			.withDeadlockHint(FailureCode.typed(this.router.hub(), this.processId, error), this.origin);
 		if (!hasReply()) {

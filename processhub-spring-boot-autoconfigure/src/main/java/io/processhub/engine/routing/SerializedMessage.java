@@ -320,14 +320,14 @@ final class SerializedMessage extends ForwardableMessage {
 	public PreparedReply prepareReply(@Nullable Object value, @Nullable Throwable error) {
 		if (error != null) {
 			this.remoteSender.probe().checkException(processId(), error);
-			return prepareFailure(FailureCode.typed(this.remoteSender.hub(), processId(), error));
+			return prepareFailure(FailureCode.typed(this.remoteSender.hub(), processId(), error), true);
 		}
 		byte[] bytes;
 		try {
 			bytes = this.remoteSender.payloads().encode(processId(), "answer", value);
 		}
 		catch (ProcessHubException ex) {
-			return prepareFailure(ex);
+			return prepareFailure(ex, true);
 		}
 		return new PreparedReply(bytes, () -> {
 			ended();
@@ -338,12 +338,17 @@ final class SerializedMessage extends ForwardableMessage {
 		});
 	}
 
-	private PreparedReply prepareFailure(ProcessHubException failure) {
+	private PreparedReply prepareFailure(ProcessHubException failure, boolean handled) {
 		WireWriter writer = Frame.begin(MessageKind.REPLY, this.correlation, 256).writeBoolean(false);
 		FailureCode.write(failure, this.remoteSender::toSentException, writer);
+		if (handled && failure.getClass() == ProcessNotFoundException.class) {
+			// Mark the exception as thrown by the handler, so that the caller does not
+			// start the process and send the call again. An older node ignores the flag
+			writer.writeBoolean(true);
+		}
 		return new PreparedReply(null, () -> {
 			ended();
-			if (failure instanceof ProcessNotFoundException) {
+			if (!handled && failure instanceof ProcessNotFoundException) {
 				// Remove the call from the redelivery filter, because the caller may
 				// start the process and send the same call again
 				release();
@@ -365,7 +370,7 @@ final class SerializedMessage extends ForwardableMessage {
 					this.remoteSender.hub(), ErrorText.message(failure)));
 			return;
 		}
-		prepareFailure(failure).sendAction().run();
+		prepareFailure(failure, false).sendAction().run();
 	}
 
 }
