@@ -6,7 +6,6 @@
 package io.processhub.engine.view;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -50,6 +50,11 @@ public final class MemberListUpdater {
 
 	private static final Duration STORE_TIMEOUT = Duration.ofSeconds(3);
 
+	/**
+	 * The time in which a member notices that the database is available again.
+	 */
+	private static final Duration RECONNECT_TIME = STORE_TIMEOUT.plus(INTERVAL.multipliedBy(2));
+
 	private final HubContext context;
 
 	private final Nodes nodes;
@@ -70,6 +75,8 @@ public final class MemberListUpdater {
 	 * The last time at which two requests in a row had failed.
 	 */
 	private volatile @Nullable Long lastOutage;
+
+	private volatile @Nullable Long firstReply;
 
 	private volatile @Nullable MemberListView lastView;
 
@@ -313,13 +320,29 @@ public final class MemberListUpdater {
 		}
 		Map<HubNode, MemberListView> side = new LinkedHashMap<>(Map.of(own.node(), own));
 		replies.stream().filter((reply) -> own.reaches(reply.node())).forEach((reply) -> side.put(reply.node(), reply));
-		// After an outage of the database, the members get the time to renew the
-		// heartbeat
+		boolean replicated = cluster.replication().isUsed();
+		return new RollCall(own, side, this.quorum.expiry(), replicated).nextList(silence(stored, replicated),
+				this.resetting);
+	}
+
+	/**
+	 * Return how long the members have failed to renew the heartbeat although the
+	 * database was available. A node that has just started cannot rule out an outage. If
+	 * replicated state is at stake, the node therefore watches the end of the expiry time
+	 * itself.
+	 */
+	private Duration silence(Stored stored, boolean replicated) {
+		long now = this.context.now();
+		long silence = TimeUnit.NANOSECONDS.convert(stored.age());
 		Long outage = this.lastOutage;
-		Duration silence = (outage != null)
-				? Collections.min(List.of(stored.age(), Duration.ofNanos(this.context.now() - outage))) : stored.age();
-		return new RollCall(own, side, this.quorum.expiry(), cluster.replication().isUsed())
-			.nextList(silence.isNegative() ? Duration.ZERO : silence, this.resetting);
+		if (outage != null) {
+			silence = Math.min(silence, now - outage);
+		}
+		Long firstReply = this.firstReply;
+		if (replicated && firstReply != null) {
+			silence = Math.min(silence, this.quorum.expiry().minus(RECONNECT_TIME).toNanos() + now - firstReply);
+		}
+		return Duration.ofNanos(Math.max(0, silence));
 	}
 
 	/**
@@ -362,6 +385,7 @@ public final class MemberListUpdater {
 					"The database has not replied within " + STORE_TIMEOUT.toSeconds() + " s");
 		}).whenCompleteAsync((result, failure) -> {
 			if (failure == null) {
+				this.firstReply = Objects.requireNonNullElse(this.firstReply, this.context.now());
 				this.quorum.storeReplied();
 			}
 			else {

@@ -124,6 +124,18 @@ class MemberListQuorumTests extends AbstractMemberListTests {
 	}
 
 	@Test
+	void nodeThatStartsAfterAnOutageLetsTheMembersRenewTheHeartbeat() {
+		form(2);
+		disconnectDatabase();
+		this.cluster.advance(60_000);
+		RegisterNode next = this.cluster.start("next");
+		this.cluster.database = (node, request) -> this.cluster.after(1,
+				(node != next) ? request::fail : request.execute());
+		assertThat(this.cluster.advanceUntil(() -> hasQuorum(next), 4500)).isFalse();
+		assertThat(this.cluster.advanceUntil(() -> hasQuorum(next), 2000)).isTrue();
+	}
+
+	@Test
 	void newNodeStartsAtOnceAfterAllHaveShutDown() {
 		form(2);
 		shutDown(this.a);
