@@ -26,11 +26,6 @@ class JdbcDiscoveryAdoptionE2eTests {
 
 	private static final String JDBC = "--processhub.cluster.discovery=jdbc";
 
-	/**
-	 * The calls per second, each of which commits to a database on the same processors.
-	 */
-	private static final int RATE = 40;
-
 	@RegisterExtension
 	static final SampleCluster cluster = new SampleCluster("512m", "--sample.replay.enabled=false",
 			"--processhub.cluster.interface=127.0.0.1", RollingRestart.PATIENCE)
@@ -48,7 +43,7 @@ class JdbcDiscoveryAdoptionE2eTests {
 			cluster.ensureNodes(2);
 			cluster.use(() -> present);
 			RollingRestart.under(
-					"to JDBC discovery", RATE, cluster.nodes(), (node) -> replace(node, JDBC,
+					"to JDBC discovery", cluster.nodes(), (node) -> replace(node, JDBC,
 							"--processhub.cluster.members=127.0.0.1", "--processhub.cluster.ssl.mode=prefer"),
 					(node) -> replace(node, JDBC));
 			assertThat(cluster.nodes()).allSatisfy((node) -> assertThat(node.get("/actuator/health/processHub").body())
@@ -60,9 +55,10 @@ class JdbcDiscoveryAdoptionE2eTests {
 	}
 
 	private static SampleNode replace(SampleNode node, String... arguments) {
+		SampleNode successor = cluster.addNode(arguments);
 		node.terminate();
 		assertThat(node.awaitExit(Duration.ofSeconds(60))).isIn(0, 143);
-		return cluster.addNode(arguments);
+		return successor;
 	}
 
 }

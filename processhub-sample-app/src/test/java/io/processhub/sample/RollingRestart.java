@@ -56,23 +56,14 @@ final class RollingRestart {
 	 * @param <N> the kind of node
 	 */
 	@SafeVarargs
-	@SuppressWarnings("varargs")
 	static <N extends SampleClient> void under(String what, List<N> nodes, UnaryOperator<N>... restarts) {
-		under(what, RATE, nodes, restarts);
-	}
-
-	/**
-	 * Restart all nodes under the given number of calls per second.
-	 */
-	@SafeVarargs
-	static <N extends SampleClient> void under(String what, int rate, List<N> nodes, UnaryOperator<N>... restarts) {
 		List<N> present = new ArrayList<>(nodes);
 		Set<String> ids = SampleCluster.ids(PREFIX, DEVICES);
 		present.get(0).post("/api/devices?count=%d&prefix=%s".formatted(DEVICES, PREFIX)).expect(HttpStatus.CREATED);
 		awaitSettled(present);
 		long begin = System.nanoTime();
-		try (SteadyLoad load = new SteadyLoad(PREFIX, DEVICES, rate, present)) {
-			load.awaitAcknowledged(2 * rate);
+		try (SteadyLoad load = new SteadyLoad(PREFIX, DEVICES, RATE, present)) {
+			load.awaitAcknowledged(2 * RATE);
 			for (UnaryOperator<N> restart : restarts) {
 				for (N node : List.copyOf(present)) {
 					present.remove(node);
@@ -88,7 +79,7 @@ final class RollingRestart {
 					what, nodes.size() * restarts.length, Duration.ofNanos(System.nanoTime() - begin).toMillis(),
 					load.rate(), load.millis(0.5), load.millis(0.999), load.millis(1));
 			assertThat(load.failures()).isEmpty();
-			assertThat(load.rate()).isGreaterThan(0.9 * rate);
+			assertThat(load.rate()).isGreaterThan(0.9 * RATE);
 			new Side(present).assertEachRunsOnce(ids);
 			load.assertEachCallCounted(present.get(0));
 		}
