@@ -12,7 +12,6 @@ import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 
 import com.hazelcast.cluster.Address;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks, without blocking, whether a port accepts connections. The monitor holds one
@@ -27,9 +26,9 @@ final class PortMonitor implements AutoCloseable {
 
 	private final Address address;
 
-	private @Nullable SocketChannel channel;
+	private PortConnection connection;
 
-	private long attempt = System.nanoTime() - RETRY_INTERVAL.toNanos();
+	private boolean closed;
 
 	private State state = State.UNKNOWN;
 
@@ -37,18 +36,17 @@ final class PortMonitor implements AutoCloseable {
 
 	PortMonitor(Address address) {
 		this.address = address;
+		this.connection = new PortConnection(address);
 	}
 
 	State poll() {
 		try {
-			if (this.channel == null && isAttemptOlderThan(RETRY_INTERVAL)) {
-				this.channel = SocketChannel.open();
-				this.channel.configureBlocking(false);
-				this.attempt = System.nanoTime();
-				this.channel.connect(this.address.getInetSocketAddress());
+			if (this.closed && isAttemptOlderThan(RETRY_INTERVAL)) {
+				this.connection = new PortConnection(this.address);
+				this.closed = false;
 			}
-			if (this.channel != null) {
-				advance(this.channel);
+			if (!this.closed) {
+				advance();
 			}
 		}
 		catch (IOException | UnsupportedAddressTypeException ex) {
@@ -58,8 +56,9 @@ final class PortMonitor implements AutoCloseable {
 		return this.state;
 	}
 
-	private void advance(SocketChannel current) throws IOException {
-		if (current.finishConnect()) {
+	private void advance() throws IOException {
+		SocketChannel current = this.connection.connect();
+		if (current != null) {
 			if (!isSilent(current)) {
 				this.reacted = true;
 				close();
@@ -84,21 +83,13 @@ final class PortMonitor implements AutoCloseable {
 	}
 
 	private boolean isAttemptOlderThan(Duration time) {
-		return System.nanoTime() - this.attempt >= time.toNanos();
+		return this.connection.age().compareTo(time) >= 0;
 	}
 
 	@Override
 	public void close() {
-		SocketChannel current = this.channel;
-		this.channel = null;
-		try {
-			if (current != null) {
-				current.close();
-			}
-		}
-		catch (IOException ex) {
-			// Ignore the failure, because the next poll opens another channel
-		}
+		this.closed = true;
+		this.connection.close();
 	}
 
 	/**

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 import com.hazelcast.cluster.Address;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out, without blocking, whether the program at an open port is a Hazelcast member.
@@ -30,16 +29,12 @@ final class PortProbe implements AutoCloseable {
 
 	private final ByteBuffer reply = ByteBuffer.allocate(MEMBER_PROTOCOL.length());
 
-	private final long start = System.nanoTime();
-
-	private final Address address;
-
-	private @Nullable SocketChannel channel;
+	private final PortConnection connection;
 
 	private Result result = Result.SILENT;
 
 	PortProbe(Address address) {
-		this.address = address;
+		this.connection = new PortConnection(address);
 	}
 
 	/**
@@ -59,7 +54,7 @@ final class PortProbe implements AutoCloseable {
 	private Result advance() {
 		SocketChannel connected;
 		try {
-			connected = connect();
+			connected = this.connection.connect();
 		}
 		catch (IOException ex) {
 			return Result.UNREACHABLE;
@@ -70,17 +65,6 @@ final class PortProbe implements AutoCloseable {
 		catch (IOException ex) {
 			return Result.OTHER_PROGRAM;
 		}
-	}
-
-	private @Nullable SocketChannel connect() throws IOException {
-		SocketChannel current = this.channel;
-		if (current == null) {
-			current = SocketChannel.open();
-			this.channel = current;
-			current.configureBlocking(false);
-			current.connect(this.address.getInetSocketAddress());
-		}
-		return current.finishConnect() ? current : null;
 	}
 
 	private Result exchange(SocketChannel connected) throws IOException {
@@ -94,19 +78,12 @@ final class PortProbe implements AutoCloseable {
 	}
 
 	Duration age() {
-		return Duration.ofNanos(System.nanoTime() - this.start);
+		return this.connection.age();
 	}
 
 	@Override
 	public void close() {
-		try {
-			if (this.channel != null) {
-				this.channel.close();
-			}
-		}
-		catch (IOException ex) {
-			// Ignore the failure, because the channel is no longer needed
-		}
+		this.connection.close();
 	}
 
 	/**
