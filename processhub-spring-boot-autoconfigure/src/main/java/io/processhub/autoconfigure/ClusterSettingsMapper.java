@@ -10,16 +10,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.autoconfigure.bind.PropertyChecks;
+import io.processhub.cluster.ClusterName;
+import io.processhub.cluster.ClusterSettings;
+import io.processhub.cluster.ClusterSettings.Discovery;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
-
-import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
-import io.processhub.autoconfigure.bind.PropertyChecks;
-import io.processhub.cluster.ClusterSettings;
-import io.processhub.cluster.ClusterSettings.Discovery;
 
 /**
  * Validates {@link ClusterProperties} and maps them to {@link ClusterSettings}.
@@ -46,7 +46,7 @@ final class ClusterSettingsMapper {
 
 	static ClusterSettings map(ClusterProperties properties, @Nullable String nodeName,
 			Collection<String> applicationPackages, @Nullable String application) {
-		String name = (properties.name() != null) ? properties.name().strip() : ClusterSettings.DEFAULT_NAME;
+		String name = ClusterName.of(properties.name());
 		PropertyChecks.hasText(PREFIX + "name", name);
 		PropertyChecks.between(PREFIX + "port", properties.port(), 1, 65_535);
 		PropertyChecks.atLeast(PREFIX + "port-count", properties.portCount(), 1);

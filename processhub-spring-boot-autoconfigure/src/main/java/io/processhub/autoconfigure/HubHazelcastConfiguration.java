@@ -17,6 +17,43 @@ import java.util.function.Function;
 import com.hazelcast.client.Client;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
+import io.processhub.autoconfigure.bind.Suggestions;
+import io.processhub.autoconfigure.hazelcast.ApplicationHazelcast;
+import io.processhub.autoconfigure.hazelcast.ClusterStartFailures;
+import io.processhub.autoconfigure.hazelcast.HazelcastEngineFactory;
+import io.processhub.autoconfigure.hazelcast.HazelcastLog;
+import io.processhub.autoconfigure.hazelcast.JoinLogSilencer;
+import io.processhub.autoconfigure.hazelcast.MemberListProvider;
+import io.processhub.autoconfigure.threads.HubExecutors;
+import io.processhub.autoconfigure.warmup.WarmUp;
+import io.processhub.cluster.ClusterName;
+import io.processhub.cluster.ClusterSettings;
+import io.processhub.cluster.ClusterSettings.Discovery;
+import io.processhub.cluster.NodeRegistration;
+import io.processhub.cluster.direct.DirectSettings;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastCluster;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterLoggerFactory;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterMember;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterRuntimeHints;
+import io.processhub.cluster.hazelcast.discovery.HazelcastClusterVersionException;
+import io.processhub.cluster.hazelcast.tls.HazelcastClusterTlsException;
+import io.processhub.cluster.tls.NodeTls;
+import io.processhub.context.HubConfigurationException;
+import io.processhub.context.ManagedProcessHubs;
+import io.processhub.diagnostics.WarningSource;
+import io.processhub.engine.HubEngineFactory;
+import io.processhub.engine.HubEngineStore;
+import io.processhub.memory.MemoryBudget;
+import io.processhub.observation.HubMonitor;
+import io.processhub.observation.HubMonitorFactory;
+import io.processhub.observation.HubObservations;
+import io.processhub.propagation.Propagation;
+import io.processhub.store.MessagePolicy;
+import io.processhub.store.ProcessStore;
+import io.processhub.supervisor.CommitFaults;
+import io.processhub.time.HubScheduler;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -48,43 +85,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.util.unit.DataSize;
-
-import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
-import io.processhub.autoconfigure.bind.Suggestions;
-import io.processhub.autoconfigure.hazelcast.ApplicationHazelcast;
-import io.processhub.autoconfigure.hazelcast.ClusterStartFailures;
-import io.processhub.autoconfigure.hazelcast.HazelcastEngineFactory;
-import io.processhub.autoconfigure.hazelcast.HazelcastLog;
-import io.processhub.autoconfigure.hazelcast.JoinLogSilencer;
-import io.processhub.autoconfigure.hazelcast.MemberListProvider;
-import io.processhub.autoconfigure.threads.HubExecutors;
-import io.processhub.autoconfigure.warmup.WarmUp;
-import io.processhub.cluster.ClusterSettings;
-import io.processhub.cluster.ClusterSettings.Discovery;
-import io.processhub.cluster.NodeRegistration;
-import io.processhub.cluster.direct.DirectSettings;
-import io.processhub.cluster.hazelcast.bootstrap.HazelcastCluster;
-import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
-import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterLoggerFactory;
-import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterMember;
-import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterRuntimeHints;
-import io.processhub.cluster.hazelcast.discovery.HazelcastClusterVersionException;
-import io.processhub.cluster.hazelcast.tls.HazelcastClusterTlsException;
-import io.processhub.cluster.tls.NodeTls;
-import io.processhub.context.HubConfigurationException;
-import io.processhub.context.ManagedProcessHubs;
-import io.processhub.diagnostics.WarningSource;
-import io.processhub.engine.HubEngineFactory;
-import io.processhub.engine.HubEngineStore;
-import io.processhub.memory.MemoryBudget;
-import io.processhub.observation.HubMonitor;
-import io.processhub.observation.HubMonitorFactory;
-import io.processhub.observation.HubObservations;
-import io.processhub.propagation.Propagation;
-import io.processhub.store.MessagePolicy;
-import io.processhub.store.ProcessStore;
-import io.processhub.supervisor.CommitFaults;
-import io.processhub.time.HubScheduler;
 
 /**
  * Configuration that runs the hubs on Hazelcast, using the application's instance if it
@@ -130,11 +130,6 @@ class HubHazelcastConfiguration {
 	 * although the application itself does not.
 	 */
 	private static final String OWN_INSTANCE_FOR_TEST = "io.processhub.test.own-instance";
-
-	/**
-	 * The property with the unique cluster name that a test context has generated.
-	 */
-	static final String CLUSTER_NAME_FOR_TEST = "io.processhub.test.cluster-name";
 
 	private static final String ENGINES = "processHubEngineFactory";
 
@@ -322,7 +317,7 @@ class HubHazelcastConfiguration {
 						settings);
 			}
 			boolean alone = settings.name()
-				.equals(beanFactory.getBean(Environment.class).getProperty(CLUSTER_NAME_FOR_TEST));
+				.equals(beanFactory.getBean(Environment.class).getProperty(ClusterName.GENERATED_PROPERTY));
 			HazelcastInstance member = joinQuietly(beanFactory, config,
 					(refused) -> alone ? HazelcastClusterMember.startAlone(config, settings, tls(beanFactory), refused)
 							: HazelcastClusterMember.start(config, tls(beanFactory), refused));

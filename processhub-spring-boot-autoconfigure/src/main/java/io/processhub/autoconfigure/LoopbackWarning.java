@@ -7,16 +7,16 @@ package io.processhub.autoconfigure;
 
 import java.net.InetSocketAddress;
 
+import io.processhub.cluster.ClusterName;
+import io.processhub.cluster.ClusterSettings.Discovery;
+import io.processhub.diagnostics.ClusterWarning;
+import io.processhub.diagnostics.WarningSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.Environment;
-
-import io.processhub.cluster.ClusterSettings.Discovery;
-import io.processhub.diagnostics.ClusterWarning;
-import io.processhub.diagnostics.WarningSource;
 
 /**
  * Warns if a node listens on the loopback address on a cloud platform, where the other
@@ -39,7 +39,7 @@ final class LoopbackWarning {
 		ClusterWarning warning = new ClusterWarning(logger);
 		CloudPlatform platform = CloudPlatform.getActive(environment);
 		boolean standalone = (properties != null && properties.discovery() == Discovery.NONE)
-				|| environment.containsProperty(HubHazelcastConfiguration.CLUSTER_NAME_FOR_TEST);
+				|| environment.containsProperty(ClusterName.GENERATED_PROPERTY);
 		if (platform != null && platform != CloudPlatform.NONE && !standalone && !address.isUnresolved()
 				&& address.getAddress().isLoopbackAddress()) {
 			warning.raise(("This node runs on a cloud platform (%s), but listens on the loopback address, where other "

@@ -43,11 +43,6 @@ public record ClusterSettings(String name, int port, boolean portAutoIncrement, 
 		@Nullable String nodeName, List<String> deserializationAllowed, int backupCount, Threads threads,
 		@Nullable String application, Kubernetes kubernetes) {
 
-	/**
-	 * The name of the cluster if none is configured.
-	 */
-	public static final String DEFAULT_NAME = "processhub";
-
 	public ClusterSettings {
 		members = List.copyOf(members);
 		deserializationAllowed = List.copyOf(deserializationAllowed);

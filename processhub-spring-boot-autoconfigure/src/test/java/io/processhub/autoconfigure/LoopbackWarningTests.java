@@ -9,6 +9,9 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.UUID;
 
+import io.processhub.autoconfigure.health.ProcessHubHealthContributorAutoConfiguration;
+import io.processhub.cluster.ClusterName;
+import io.processhub.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,9 +28,6 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
-
-import io.processhub.autoconfigure.health.ProcessHubHealthContributorAutoConfiguration;
-import io.processhub.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,7 +61,7 @@ class LoopbackWarningTests {
 
 	@ParameterizedTest
 	@CsvSource({ PLATFORM + ", none", "processhub.cluster.discovery, none",
-			HubHazelcastConfiguration.CLUSTER_NAME_FOR_TEST + ", test-1" })
+			ClusterName.GENERATED_PROPERTY + ", test-1" })
 	void nodeThatIsMeantToBeLocalDoesNotWarn(String property, String value) {
 		this.environment.setProperty(property, value);
 		assertThat(check("127.0.0.1")).isEmpty();

@@ -8,10 +8,20 @@ package io.processhub.autoconfigure.store;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
+
 import javax.sql.DataSource;
 
+import io.processhub.autoconfigure.ApplicationName;
+import io.processhub.autoconfigure.ProcessHubProperties;
+import io.processhub.autoconfigure.StoreProperties;
+import io.processhub.cluster.ClusterName;
+import io.processhub.cluster.ClusterSettings;
+import io.processhub.cluster.NodeTable;
+import io.processhub.logging.StartupWatchdog;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.StoreCodec;
+import io.processhub.store.jackson.JacksonStoreCodec;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,16 +44,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.util.StringUtils;
-
-import io.processhub.autoconfigure.ApplicationName;
-import io.processhub.autoconfigure.ProcessHubProperties;
-import io.processhub.autoconfigure.StoreProperties;
-import io.processhub.cluster.ClusterSettings;
-import io.processhub.cluster.NodeTable;
-import io.processhub.logging.StartupWatchdog;
-import io.processhub.store.ProcessStore;
-import io.processhub.store.StoreCodec;
-import io.processhub.store.jackson.JacksonStoreCodec;
 
 /**
  * Auto-configuration for the process store, in which processes survive a full cluster
@@ -127,9 +127,8 @@ public final class ProcessStoreAutoConfiguration {
 		@DependsOn("processHubStore")
 		ClusterTables processHubClusterTables(DataSource dataSource, ProcessHubProperties properties,
 				Environment environment) {
-			String cluster = Objects.requireNonNullElse(properties.cluster().name(), ClusterSettings.DEFAULT_NAME)
-				.strip();
-			boolean generatedForTest = cluster.equals(environment.getProperty("io.processhub.test.cluster-name"));
+			String cluster = ClusterName.of(properties.cluster().name());
+			boolean generatedForTest = cluster.equals(environment.getProperty(ClusterName.GENERATED_PROPERTY));
 			return new ClusterTables(dataSource, properties.store().jdbc(), cluster, generatedForTest);
 		}
 
