@@ -5,10 +5,12 @@
 
 package io.processhub.cluster.hazelcast.bootstrap;
 
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.logging.AbstractLogger;
 import com.hazelcast.logging.ILogger;
@@ -16,16 +18,16 @@ import com.hazelcast.logging.LogEvent;
 import com.hazelcast.logging.Logger;
 import com.hazelcast.logging.LoggerFactory;
 import com.hazelcast.logging.LoggerFactorySupport;
-import org.jspecify.annotations.Nullable;
-
+import io.processhub.cluster.hazelcast.membership.JoinLogFilter;
 import io.processhub.cluster.hazelcast.membership.ShutdownAnnouncer;
 import io.processhub.cluster.hazelcast.membership.ShutdownLogFilter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates loggers that write the routine messages of one member at debug level: the
- * warnings that the {@link ShutdownLogFilter} expects and, optionally, all informational
- * messages. Unlike a log level, this affects neither the logging configuration of the
- * application nor its other Hazelcast instances.
+ * warnings that the {@link JoinLogFilter} or the {@link ShutdownLogFilter} expects and,
+ * optionally, all informational messages. Unlike a log level, this affects neither the
+ * logging configuration of the application nor its other Hazelcast instances.
  */
 public final class HazelcastClusterLoggerFactory extends LoggerFactorySupport {
 
@@ -60,7 +62,11 @@ public final class HazelcastClusterLoggerFactory extends LoggerFactorySupport {
 	 * application has chosen another logging type
 	 */
 	public static <T> T applyTo(Config config, boolean quiet, Supplier<T> start) {
-		ShutdownLogFilter filter = ShutdownAnnouncer.register(config);
+		ShutdownLogFilter shutdowns = ShutdownAnnouncer.register(config);
+		JoinLogFilter joins = new JoinLogFilter(System::nanoTime);
+		config.addListenerConfig(new ListenerConfig(joins));
+		BiPredicate<String, @Nullable Throwable> filter = (warning, cause) -> shutdowns.isExpected(warning)
+				|| joins.isExpected(warning, cause);
 		String type = config.getProperty(TYPE_PROPERTY);
 		boolean lowersInfo = quiet && ("slf4j".equals(type) || "jdk".equals(type));
 		// This call also keeps Hazelcast's static loggers from adopting this factory
@@ -97,11 +103,11 @@ public final class HazelcastClusterLoggerFactory extends LoggerFactorySupport {
 
 		private final ILogger delegate;
 
-		private final ShutdownLogFilter filter;
+		private final BiPredicate<String, @Nullable Throwable> filter;
 
 		private final boolean lowersInfo;
 
-		QuietLogger(ILogger delegate, ShutdownLogFilter filter, boolean lowersInfo) {
+		QuietLogger(ILogger delegate, BiPredicate<String, @Nullable Throwable> filter, boolean lowersInfo) {
 			this.delegate = delegate;
 			this.filter = filter;
 			this.lowersInfo = lowersInfo;
@@ -115,7 +121,7 @@ public final class HazelcastClusterLoggerFactory extends LoggerFactorySupport {
 		@Override
 		public void log(Level level, @Nullable String message, @Nullable Throwable thrown) {
 			boolean expected = level.intValue() >= Level.WARNING.intValue() && message != null
-					&& this.filter.isExpected(message);
+					&& this.filter.test(message, thrown);
 			this.delegate.log(expected ? Level.FINE : lower(level), message, thrown);
 		}
 
