@@ -22,16 +22,15 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 
+import io.processhub.cluster.NodeRegistration;
+import io.processhub.cluster.Registration;
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.RateLimitedLog;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NestedExceptionUtils;
-
-import io.processhub.cluster.NodeRegistration;
-import io.processhub.cluster.Registration;
-import io.processhub.logging.ErrorText;
-import io.processhub.logging.RateLimitedLog;
 
 /**
  * Provides TLS for the connections of a node. Each new connection uses the current
@@ -84,6 +83,10 @@ public final class NodeTls {
 
 	public TlsMode mode() {
 		return this.mode;
+	}
+
+	public boolean isGenerated() {
+		return this.published != null;
 	}
 
 	public NodeCredentials credentials() {
@@ -189,6 +192,11 @@ public final class NodeTls {
 	public static String reason(Throwable failure) {
 		String message = ErrorText.message(failure);
 		String root = ErrorText.message(NestedExceptionUtils.getMostSpecificCause(failure));
+		// A client that gives up before it has the keys sends its alert of two bytes
+		// unencrypted, which the JDK tries to decrypt
+		if (root.contains("AEAD cipher fragment (2)")) {
+			return "the peer has cancelled the handshake, probably after a timeout because a node is overloaded or was suspended";
+		}
 		// Remove control characters before the text is logged, because it can contain
 		// names from the peer's certificate, which are untrusted input
 		return (message.contains(root) ? message : message + ": " + root).replaceAll("\\p{Cntrl}", " ");

@@ -5,6 +5,7 @@
 
 package io.processhub.cluster.tls;
 
+import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
 import org.junit.jupiter.api.AutoClose;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.ssl.pem.PemContent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link PublishedCertificates}, through {@link NodeTls}.
@@ -73,6 +76,24 @@ class PublishedCertificatesTests {
 		assertThat(this.node.authenticate(engine).join().orElseThrow()).contains("not in the node table");
 		this.table.restoreRows();
 		assertThat(this.node.authenticate(engine).join()).isEmpty();
+	}
+
+	@Test
+	void handshakeThatClientCancelsIsReportedAsSuch() throws SSLException {
+		SSLEngine client = this.table.add().engine(true);
+		SSLEngine server = this.node.engine(false);
+		ByteBuffer sent = ByteBuffer.allocate(100_000);
+		ByteBuffer ignored = ByteBuffer.allocate(100_000);
+		client.wrap(ByteBuffer.allocate(0), sent);
+		client.closeOutbound();
+		client.wrap(ByteBuffer.allocate(0), sent);
+		server.unwrap(sent.flip(), ignored);
+		NodeTls.runTasks(server);
+		while (server.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+			server.wrap(ByteBuffer.allocate(0), ignored);
+		}
+		assertThatExceptionOfType(SSLException.class).isThrownBy(() -> server.unwrap(sent, ignored))
+			.satisfies((ex) -> assertThat(NodeTls.reason(ex)).startsWith("the peer has cancelled the handshake"));
 	}
 
 	@Test
