@@ -165,18 +165,22 @@ public final class DatabaseServer implements AutoCloseable {
 		Path directory = directoryOf("postgres");
 		int port = FreePorts.next();
 		Path configuration = directory.resolve("pgbouncer.ini");
+		// PgBouncer looks up all other users in the database
+		Path users = directory.resolve("users.txt");
+		append(users, "\"postgres\" \"\"\n");
 		append(configuration, """
 				[databases]
-				* = host=127.0.0.1 port=%d user=postgres
+				* = host=127.0.0.1 port=%d auth_user=postgres
 				[pgbouncer]
 				listen_addr=127.0.0.1
 				listen_port=%d
 				unix_socket_dir=
-				auth_type=any
+				auth_type=trust
+				auth_file=%s
 				pool_mode=transaction
 				ignore_startup_parameters=extra_float_digits
 				%s
-				""".formatted(port(), port, String.join("\n", settings)));
+				""".formatted(port(), port, users, String.join("\n", settings)));
 		return new DatabaseServer(directory,
 				"jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres&prepareThreshold=0",
 				as("postgres", String.valueOf(program), configuration.toString()))
