@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -20,15 +19,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import io.processhub.cluster.NodeTable.Node;
+import io.processhub.cluster.NodeTable.Row;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.Assert;
-
-import io.processhub.cluster.NodeTable.Node;
-import io.processhub.cluster.NodeTable.Row;
 
 /**
  * Maintains the row of this node in the {@link NodeTable}, caches the rows of all nodes,
@@ -65,8 +63,6 @@ public final class NodeRegistration implements AutoCloseable {
 	private final int protocolVersion;
 
 	private final LongSupplier nanoTime;
-
-	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
 	private final Semaphore readRequested = new Semaphore(0);
 
@@ -153,6 +149,14 @@ public final class NodeRegistration implements AutoCloseable {
 		return row.age().compareTo(STALE_AGE) < 0;
 	}
 
+	/**
+	 * Read the rows of other clusters, which are not cached. Blocks, and fails if the
+	 * database is unavailable.
+	 */
+	public Map<String, List<Row>> readOtherClusters() {
+		return this.table.otherClusters();
+	}
+
 	public @Nullable String databaseUrl() {
 		return this.table.url();
 	}
@@ -167,15 +171,6 @@ public final class NodeRegistration implements AutoCloseable {
 		CompletableFuture<Snapshot> read = this.nextRead.copy();
 		this.readRequested.release();
 		return read;
-	}
-
-	/**
-	 * Add a listener that is called when a row has appeared, changed or disappeared. A
-	 * heartbeat is no change. The listener must not block.
-	 */
-	public Registration onChange(Runnable listener) {
-		this.listeners.add(listener);
-		return () -> this.listeners.remove(listener);
 	}
 
 	/**
@@ -306,16 +301,12 @@ public final class NodeRegistration implements AutoCloseable {
 			List<Row> rows = new ArrayList<>(this.table.list());
 			Map<String, Node> nodes = nodesById(rows);
 			this.stored = nodes.get(id());
-			List<Row> previous = rows();
-			previous.stream()
+			rows().stream()
 				.filter((row) -> !nodes.containsKey(row.node().id()) && this.members.test(row.node().id()))
 				.forEach(rows::add);
 			detectInterruption();
 			Snapshot read = new Snapshot(List.copyOf(rows), since(this.availableSince), this.interrupted);
 			NodeRegistration.this.snapshot = read;
-			if (!nodesById(rows).equals(nodesById(previous))) {
-				NodeRegistration.this.listeners.forEach(Runnable::run);
-			}
 			return read;
 		}
 

@@ -8,12 +8,13 @@ package io.processhub.cluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * The table in which the nodes of one cluster publish their addresses and certificates.
- * The rows of other clusters are not visible. Implementations are thread-safe.
+ * Implementations are thread-safe.
  * <p>
  * Each method blocks, for a few seconds at most, and throws a {@link RuntimeException} if
  * the database is unavailable. A change is visible to all nodes when the method returns.
@@ -38,6 +39,14 @@ public interface NodeTable {
 	 * id. A row that is being inserted can appear after a row with a later start time.
 	 */
 	List<Row> list();
+
+	/**
+	 * Return the rows of the other clusters that use the same process store, by cluster
+	 * name.
+	 */
+	default Map<String, List<Row>> otherClusters() {
+		return Map.of();
+	}
 
 	/**
 	 * Remove the row of a node, if the row exists.

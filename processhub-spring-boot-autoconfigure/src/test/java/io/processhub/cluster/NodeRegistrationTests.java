@@ -9,15 +9,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 
 import io.processhub.cluster.NodeTable.Node;
 import io.processhub.cluster.NodeTable.Row;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -52,17 +50,6 @@ class NodeRegistrationTests {
 		this.registration.close();
 		assertThat(names(this.table.list())).containsOnly("member", "other");
 		assertThat(this.registration.refresh()).isCompletedExceptionally();
-	}
-
-	@Test
-	void listenerIsCalledForNewRowButNotForHeartbeat() {
-		AtomicInteger changes = new AtomicInteger();
-		this.registration.onChange(changes::incrementAndGet);
-		runFor(3);
-		assertThat(changes).hasValue(0);
-		add("new");
-		assertThat(names(this.registration.refresh().join().rows())).contains("new");
-		assertThat(changes).hasValue(1);
 	}
 
 	@Test

@@ -12,14 +12,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 import com.hazelcast.instance.impl.Node;
+import io.processhub.cluster.ClusterName;
+import io.processhub.cluster.NodeTable;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.SqlParameterValue;
 import org.springframework.util.StringUtils;
-
-import io.processhub.cluster.NodeTable;
 
 /**
  * {@link NodeTable} in the database of the process store.
@@ -69,13 +72,31 @@ final class JdbcNodeTable implements NodeTable {
 
 	@Override
 	public List<Row> list() {
-		String sql = "SELECT %s, %s AS HEARTBEAT_AGE FROM %s WHERE CLUSTER_NAME = ?".formatted(COLUMNS,
-				this.clock.age(), this.table);
+		String sql = select("CLUSTER_NAME = ?");
 		// ORDER BY would depend on the collation
 		return this.connection.call((jdbc) -> jdbc.query(sql, (row, number) -> read(row), this.cluster))
 			.stream()
 			.sorted(Comparator.comparing(Row::startedAt).thenComparing((row) -> row.node().id()))
 			.toList();
+	}
+
+	@Override
+	public Map<String, List<Row>> otherClusters() {
+		// Test contexts share a database on purpose, each as a cluster of its own
+		if (ClusterName.isGenerated(this.cluster)) {
+			return Map.of();
+		}
+		RowMapper<Map.Entry<String, Row>> mapper = (row, number) -> Map.entry(row.getString("CLUSTER_NAME"), read(row));
+		return this.connection.call((jdbc) -> jdbc.query(select("CLUSTER_NAME <> ?"), mapper, this.cluster))
+			.stream()
+			.filter((entry) -> !ClusterName.isGenerated(entry.getKey()))
+			.collect(Collectors.groupingBy(Map.Entry::getKey,
+					Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+	}
+
+	private String select(String condition) {
+		return "SELECT %s, %s AS HEARTBEAT_AGE FROM %s WHERE %s".formatted(COLUMNS, this.clock.age(), this.table,
+				condition);
 	}
 
 	private static Row read(ResultSet row) throws SQLException {

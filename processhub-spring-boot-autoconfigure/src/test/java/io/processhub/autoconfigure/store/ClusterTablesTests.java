@@ -23,9 +23,21 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.processhub.autoconfigure.StoreProperties;
+import io.processhub.cluster.MemberListStore;
+import io.processhub.cluster.MemberListStore.Entry;
+import io.processhub.cluster.NodeTable;
+import io.processhub.cluster.NodeTable.Node;
+import io.processhub.cluster.NodeTable.Row;
+import io.processhub.testing.TcpProxy;
+import io.processhub.testing.transaction.DatabaseRelay;
+import io.processhub.testing.transaction.DatabaseRelay.Moment;
+import io.processhub.testing.transaction.TestDatabase;
+import io.processhub.testing.transaction.TransactionSetup;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,21 +54,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-import io.processhub.autoconfigure.StoreProperties;
-import io.processhub.cluster.MemberListStore;
-import io.processhub.cluster.MemberListStore.Entry;
-import io.processhub.cluster.NodeTable;
-import io.processhub.cluster.NodeTable.Node;
-import io.processhub.cluster.NodeTable.Row;
-import io.processhub.testing.TcpProxy;
-import io.processhub.testing.transaction.DatabaseRelay;
-import io.processhub.testing.transaction.DatabaseRelay.Moment;
-import io.processhub.testing.transaction.TestDatabase;
-import io.processhub.testing.transaction.TransactionSetup;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
@@ -221,6 +220,21 @@ class ClusterTablesTests {
 		}
 
 		@Test
+		void otherClustersExcludeThoseOfTestContexts() {
+			String first = this.cluster;
+			tables(pool(), "SHARED_").openNodeTable().register(NODE);
+			this.cluster = "test-" + UUID.randomUUID();
+			NodeTable generated = tables(pool(), "SHARED_").openNodeTable();
+			generated.register(NODE);
+			assertThat(generated.otherClusters()).isEmpty();
+			useNewCluster();
+			NodeTable nodes = tables(pool(), "SHARED_").openNodeTable();
+			nodes.register(NODE);
+			assertThat(nodes.otherClusters()).containsOnlyKeys(first);
+			assertThat(nodes.otherClusters().get(first)).extracting(Row::node).containsExactly(NODE);
+		}
+
+		@Test
 		void onlyTheCurrentVersionRenewsOrReplacesAList() {
 			MemberListStore lists = listsWithVersionOne(pool());
 			shiftHeartbeats("MEMBER_LIST", -600_000);
@@ -308,7 +322,6 @@ class ClusterTablesTests {
 		@ParameterizedTest
 		@ValueSource(strings = { "SELECT", "INSERT", "UPDATE", "DELETE" })
 		void missingPrivilegeFailsTheStartWithTheRemedy(String missing) {
-			assumeFalse(this.setup.isPooled(), "PgBouncer logs in as one user");
 			tables(pool()).openNodeTable();
 			String user = "u" + UUID.randomUUID().toString().substring(0, 8);
 			String account = isInnodb() ? user + "@'127.0.0.1'" : user;

@@ -6,10 +6,9 @@
 package io.processhub.cluster.hazelcast.discovery;
 
 import com.hazelcast.cluster.Address;
-import org.jspecify.annotations.Nullable;
-
 import io.processhub.cluster.NodeTable.Node;
 import io.processhub.cluster.hazelcast.MemberAddresses;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node that prevents a starting node from founding a cluster.
@@ -18,16 +17,22 @@ import io.processhub.cluster.hazelcast.MemberAddresses;
  * @param node the content of its row, or {@code null} if the address is from the
  * configuration
  * @param reason why the starting node is waiting
+ * @param otherCluster the name of its cluster, or {@code null} if the starting node has
+ * the same
  */
-record AwaitedNode(Address address, @Nullable Node node, Reason reason) {
+record AwaitedNode(Address address, @Nullable Node node, Reason reason, @Nullable String otherCluster) {
 
 	private static final String NETWORK_REMEDY = "Allow connections between all nodes on the cluster port, and set "
 			+ "'processhub.cluster.interface' if a node listens on an address that the others cannot reach. If the nodes "
 			+ "should form separate clusters, give each cluster its own database.";
 
+	AwaitedNode(Address address, @Nullable Node node, Reason reason) {
+		this(address, node, reason, null);
+	}
+
 	String describe() {
 		return "%s at %s, which %s".formatted((this.node != null) ? "node '" + this.node.name() + "'" : "the member",
-				MemberAddresses.format(this.address), this.reason.description);
+				MemberAddresses.format(this.address), this.reason.description.formatted(this.otherCluster));
 	}
 
 	/**
@@ -51,6 +56,11 @@ record AwaitedNode(Address address, @Nullable Node node, Reason reason) {
 				"Set 'processhub.cluster.interface' on each node to an address that the other nodes can reach."),
 
 		OTHER_VERSION("has another minor version of Hazelcast", "Use the same minor version on all nodes."),
+
+		OTHER_CLUSTER("uses the same process store under the cluster name '%s'",
+				"Give all nodes the same 'processhub.cluster.name', because two clusters would take the stored processes "
+						+ "away from each other. To rename a cluster, stop all of its nodes first. To run separate clusters, "
+						+ "give each its own database or 'processhub.store.jdbc.table-prefix'."),
 
 		SUSPENDED("has stopped its heartbeats, but still accepts connections",
 				"The other node may be suspended, or may have lost the database. Resume or stop that node, or wait until "

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 import com.hazelcast.cluster.Address;
-
 import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.NodeRegistration.Snapshot;
 import io.processhub.cluster.hazelcast.discovery.AwaitedNode.Reason;
@@ -100,6 +99,11 @@ final class AwaitedNodeSearch implements RowClassifier.Ports, AutoCloseable {
 		return hasOtherLabel(address) || (!this.local.tls() && state(address) == State.ACTIVE);
 	}
 
+	@Override
+	public boolean checksCertificate(Address address) {
+		return this.local.checksCertificate().test(address);
+	}
+
 	private boolean hasOtherLabel(Address address) {
 		return address.getHost().equals(this.local.address().getHost())
 				&& !OpenPortDiscovery.mayBelongTo(this.local.cluster(), address);
@@ -118,11 +122,13 @@ final class AwaitedNodeSearch implements RowClassifier.Ports, AutoCloseable {
 	 * @param cluster the name of its cluster
 	 * @param maxNoHeartbeat the timeout of its failure detection
 	 * @param tls whether it accepts TLS, in any mode
+	 * @param checksCertificate tests whether it requires a certificate from the node
+	 * table when it connects to an address
 	 * @param connectedTo tests whether it has a connection to the member at an address
 	 * @param refusedBy tests whether the member at an address has another cluster name
 	 */
 	record LocalMember(String rowId, Address address, String cluster, Duration maxNoHeartbeat, boolean tls,
-			Predicate<Address> connectedTo, Predicate<Address> refusedBy) {
+			Predicate<Address> checksCertificate, Predicate<Address> connectedTo, Predicate<Address> refusedBy) {
 
 	}
 

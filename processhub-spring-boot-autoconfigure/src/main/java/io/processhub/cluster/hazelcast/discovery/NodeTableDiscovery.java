@@ -13,13 +13,12 @@ import java.util.List;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ListenerConfig;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
-
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.NodeRegistration.Snapshot;
 import io.processhub.cluster.NodeTable.Row;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 
 /**
  * Configures a member to find other members in the node table.
@@ -52,8 +51,10 @@ public final class NodeTableDiscovery {
 		OpenPortDiscovery discovery = configuredHosts(config, settings)
 			.with(() -> mergeCandidates(registration.snapshot()));
 		config.getMemberAttributeConfig().setAttribute(ROW_ID, registration.id());
+		MergeTargetVerifier verifier = new MergeTargetVerifier(registration);
+		config.addListenerConfig(new ListenerConfig(verifier));
 		config.addListenerConfig(
-				new ListenerConfig(NodeTableJoiner.installer(registration, discovery, settings.nodeName())));
+				new ListenerConfig(NodeTableJoiner.installer(registration, discovery, verifier, settings.nodeName())));
 		return discovery;
 	}
 
@@ -68,7 +69,8 @@ public final class NodeTableDiscovery {
 	/**
 	 * Return the addresses at which a running member searches for the other side of a
 	 * partition. The address in a stale row may have passed to another cluster with the
-	 * same name, so it is used only if a certificate proves the identity of the node.
+	 * same name, so it is contacted only if the row has a certificate.
+	 * @see MergeTargetVerifier
 	 */
 	static List<Address> mergeCandidates(Snapshot table) {
 		return table.rows()

@@ -6,11 +6,14 @@
 package io.processhub.cluster.hazelcast.discovery;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -23,24 +26,25 @@ import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.cluster.Joiner;
 import com.hazelcast.internal.cluster.impl.DiscoveryJoiner;
+import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.spi.properties.ClusterProperty;
+import io.processhub.cluster.NodeRegistration;
+import io.processhub.cluster.NodeRegistration.Snapshot;
+import io.processhub.cluster.NodeTable.Row;
+import io.processhub.cluster.hazelcast.MemberAddresses;
+import io.processhub.cluster.hazelcast.MemberNodeContext;
+import io.processhub.cluster.hazelcast.discovery.AwaitedNode.Reason;
+import io.processhub.cluster.hazelcast.discovery.AwaitedNodeSearch.LocalMember;
+import io.processhub.cluster.hazelcast.tls.TlsMember;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NestedExceptionUtils;
 
-import io.processhub.cluster.NodeRegistration;
-import io.processhub.cluster.NodeRegistration.Snapshot;
-import io.processhub.cluster.hazelcast.MemberAddresses;
-import io.processhub.cluster.hazelcast.MemberNodeContext;
-import io.processhub.cluster.hazelcast.discovery.AwaitedNode.Reason;
-import io.processhub.cluster.hazelcast.discovery.AwaitedNodeSearch.LocalMember;
-import io.processhub.cluster.hazelcast.tls.TlsMember;
-
 /**
  * Replaces Hazelcast's join at startup, which founds a cluster whenever it reaches no
- * member. This joiner founds one only if the node table shows no other.
+ * member. This joiner founds one only if the node table shows no other, under any name.
  * <p>
  * The founder first marks its row as joined, and then reads the table again. Of two nodes
  * that do so concurrently, at least one sees the mark of the other, and withdraws its
@@ -70,6 +74,8 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 
 	private final OpenPortDiscovery discovery;
 
+	private final MergeTargetVerifier verifier;
+
 	private final String name;
 
 	private final Map<Address, Duration> nextRequests = new HashMap<>();
@@ -91,10 +97,11 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 	private long start;
 
 	private NodeTableJoiner(Node node, NodeRegistration registration, OpenPortDiscovery discovery,
-			@Nullable String name) {
+			MergeTargetVerifier verifier, @Nullable String name) {
 		super(node, node.discoveryService, false);
 		this.registration = registration;
 		this.discovery = discovery;
+		this.verifier = verifier;
 		this.name = (name != null) ? name : address();
 	}
 
@@ -103,12 +110,12 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 	 * shut down.
 	 */
 	static LifecycleListener installer(NodeRegistration registration, OpenPortDiscovery discovery,
-			@Nullable String name) {
+			MergeTargetVerifier verifier, @Nullable String name) {
 		return new MemberNodeContext.Callback() {
 
 			@Override
 			public Joiner createJoiner(Node node) {
-				return new NodeTableJoiner(node, registration, discovery, name);
+				return new NodeTableJoiner(node, registration, discovery, verifier, name);
 			}
 
 			@Override
@@ -163,20 +170,21 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 		try {
 			Future<Snapshot> read = this.registration.refresh()
 				.orTimeout(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-			// Stop waiting once the member is accepted, because it rejects migrations
-			// until its join has returned
+			// A slow read must not delay a member that has been accepted
 			do {
 				if (this.clusterService.blockOnJoin(10)) {
 					return false;
 				}
 			}
 			while (!read.isDone());
-			this.awaited = search.find(read.get(), elapsed());
+			List<AwaitedNode> found = search.find(read.get(), elapsed());
+			this.awaited = found.isEmpty() ? RowClassifier.classifyOtherClusters(this.registration.readOtherClusters(),
+					this.node.getVersion().toString()) : found;
 			this.readFailure = null;
 			return this.awaited.isEmpty() && this.clusterService.getMasterAddress() == null
 					&& elapsed().compareTo(this.earliestFounding) >= 0;
 		}
-		catch (ExecutionException | IllegalStateException ex) {
+		catch (ExecutionException | RuntimeException ex) {
 			this.readFailure = NestedExceptionUtils.getMostSpecificCause(ex);
 			return false;
 		}
@@ -265,10 +273,35 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 					&& row.node().addresses().contains(MemberAddresses.format(address)));
 	}
 
+	/**
+	 * Return the addresses for a merge or a rejoin. An address without a row comes from
+	 * the configuration, and needs no verification.
+	 */
+	@Override
+	protected Collection<Address> getPossibleAddresses() {
+		List<Row> rows = this.registration.rows();
+		Collection<Address> addresses = new ArrayList<>(super.getPossibleAddresses());
+		addresses.removeIf((address) -> !MergeTargetVerifier.rowsAt(address, rows).isEmpty()
+				&& !checksCertificate(address) && !isVerified(address));
+		return addresses;
+	}
+
+	private boolean isVerified(Address address) {
+		Connection connection = this.node.getServer()
+			.getConnectionManager(EndpointQualifier.MEMBER)
+			.getOrConnect(address, true);
+		UUID member = (connection != null) ? connection.getRemoteUuid() : null;
+		return member != null && this.verifier.verify(address, member);
+	}
+
+	private boolean checksCertificate(Address address) {
+		return TlsMember.checksPublishedCertificate(this.node.hazelcastInstance, address);
+	}
+
 	private LocalMember localMember() {
 		return new LocalMember(this.registration.id(), this.node.getThisAddress(), this.config.getClusterName(),
 				Duration.ofMillis(this.node.getProperties().getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS)),
-				TlsMember.acceptsTls(this.node.hazelcastInstance),
+				TlsMember.acceptsTls(this.node.hazelcastInstance), this::checksCertificate,
 				(address) -> this.node.getServer().getConnectionManager(EndpointQualifier.MEMBER).get(address) != null,
 				this::hasOtherClusterName);
 	}

@@ -12,15 +12,14 @@ import java.util.List;
 import java.util.Map;
 
 import com.hazelcast.cluster.Address;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
-
 import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.NodeRegistration.Snapshot;
 import io.processhub.cluster.NodeTable.Row;
 import io.processhub.cluster.hazelcast.discovery.AwaitedNode.Reason;
 import io.processhub.cluster.hazelcast.discovery.PortMonitor.State;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides for which rows of the node table a starting node must wait. A node counts as
@@ -87,8 +86,31 @@ final class RowClassifier {
 		return awaited;
 	}
 
+	/**
+	 * Return the running nodes of other clusters on the same store. Nodes with another
+	 * minor version of Hazelcast are exempt, because a second cluster is the only way to
+	 * upgrade Hazelcast without downtime.
+	 */
+	static List<AwaitedNode> classifyOtherClusters(Map<String, List<Row>> clusters, String localVersion) {
+		List<AwaitedNode> awaited = new ArrayList<>();
+		clusters.forEach((cluster, rows) -> {
+			for (Row row : rows) {
+				if (row.node().joined() && NodeRegistration.isRecent(row) && hasMinorVersionOf(row, localVersion)) {
+					NodeTableDiscovery.addresses(row)
+						.forEach((address) -> awaited
+							.add(new AwaitedNode(address, row.node(), Reason.OTHER_CLUSTER, cluster)));
+				}
+			}
+		});
+		return awaited;
+	}
+
+	private static boolean hasMinorVersionOf(Row row, String version) {
+		return minorVersion(row.node().hazelcastVersion()).equals(minorVersion(version));
+	}
+
 	private Reason classifyRecent(Row row, Address address, Row local, Observation seen) {
-		if (!minorVersion(row.node().hazelcastVersion()).equals(minorVersion(local.node().hazelcastVersion()))) {
+		if (!hasMinorVersionOf(row, local.node().hazelcastVersion())) {
 			return seen.wasRunning() ? Reason.OTHER_VERSION : Reason.UNCERTAIN;
 		}
 		if (row.node().addresses().equals(local.node().addresses())) {
@@ -101,7 +123,7 @@ final class RowClassifier {
 		seen.open = port.isOpen();
 		// Without a certificate, only a heartbeat since the port was found open shows
 		// that the address has not passed to another application
-		boolean identified = row.node().certificate() != null
+		boolean identified = this.ports.checksCertificate(address)
 				|| row.age().compareTo(seen.lastRecent.minus(seen.openSince)) < 0;
 		return switch (port) {
 			case SILENT, ACTIVE -> identified ? Reason.JOINABLE : Reason.UNCERTAIN;
@@ -143,6 +165,14 @@ final class RowClassifier {
 	interface Ports {
 
 		State state(Address address);
+
+		/**
+		 * Return whether a connection to an address succeeds only with a certificate from
+		 * the node table.
+		 */
+		default boolean checksCertificate(Address address) {
+			return false;
+		}
 
 		/**
 		 * Return whether an open port is known not to belong to a node of this cluster.

@@ -18,13 +18,12 @@ import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.NodeContext;
+import io.processhub.cluster.hazelcast.MemberAddresses;
+import io.processhub.cluster.tls.NodeTls;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 import org.springframework.util.ClassUtils;
-
-import io.processhub.cluster.hazelcast.MemberAddresses;
-import io.processhub.cluster.tls.NodeTls;
 
 /**
  * Starts a member with TLS, and fails the start if TLS cannot be enabled.
@@ -87,6 +86,15 @@ public final class TlsMember {
 	public static boolean connectsWithTls(HazelcastInstance instance, Address address) {
 		return instance.getUserContext().get(SETTINGS) instanceof NodeTls tls
 				&& tls.connectsWithTls(MemberAddresses.format(address)).join();
+	}
+
+	/**
+	 * Return whether a member requires a certificate from the node table when it connects
+	 * to an address. May block briefly.
+	 */
+	public static boolean checksPublishedCertificate(HazelcastInstance instance, Address address) {
+		return instance.getUserContext().get(SETTINGS) instanceof NodeTls tls && tls.isGenerated()
+				&& connectsWithTls(instance, address);
 	}
 
 	private static void logOtherPorts(Config config) {

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,12 +28,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.instance.BuildInfoProvider;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
+import com.hazelcast.internal.cluster.impl.TcpIpJoiner;
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.InMemoryNodeTable;
 import io.processhub.cluster.NodeRegistration;
@@ -41,6 +37,13 @@ import io.processhub.cluster.NodeTable.Node;
 import io.processhub.cluster.hazelcast.TestMembers;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterMember;
+import io.processhub.cluster.tls.NodeTls;
+import io.processhub.cluster.tls.TlsMode;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -159,6 +162,75 @@ class NodeTableDiscoveryTests {
 		Awaitility.await()
 			.atMost(Duration.ofMinutes(1))
 			.until(() -> merged.get() && first.getCluster().getMembers().size() == 2);
+	}
+
+	@Test
+	void clusterAtAddressOfRowIsMergedWithOnlyAfterHeartbeatOfThatRow() {
+		NodeRegistration registration = new NodeRegistration(this.table, 10);
+		HazelcastInstance local = start(HazelcastClusterConfig.create(settings(0, List.of()), registration)
+			.setProperty("hazelcast.merge.first.run.delay.seconds", "600"));
+		start(config(1, new InMemoryNodeTable(), List.of()));
+		OpenPortDiscovery.attach(local);
+		TcpIpJoiner joiner = (TcpIpJoiner) ((ClusterServiceImpl) local.getCluster()).getNodeEngine()
+			.getNode()
+			.getJoiner();
+		addRow(1);
+		registration.refresh().join();
+		assertThat(joiner.getFilteredPossibleAddresses()).as("first contact").isEmpty();
+		assertThat(joiner.getFilteredPossibleAddresses()).as("no heartbeat since the first contact").isEmpty();
+		this.table.setAvailable(false);
+		assertThat(joiner.getFilteredPossibleAddresses()).as("outage").isEmpty();
+		this.table.setAvailable(true);
+		Awaitility.await()
+			.until(() -> this.table.heartbeat("peer-1") && joiner.getFilteredPossibleAddresses().size() == 1);
+	}
+
+	@Test
+	void runningClusterWithOtherNameFailsTheStartWithRemedy() {
+		this.table = new InMemoryNodeTable() {
+
+			@Override
+			public Map<String, List<Row>> otherClusters() {
+				Node peer = new Node("peer", "peer", List.of(address(1)), 10, VERSION, null, true);
+				return Map.of("blue", List.of(new Row(peer, Instant.EPOCH, Duration.ZERO)));
+			}
+
+		};
+		assertThatExceptionOfType(HazelcastClusterJoinException.class)
+			.isThrownBy(() -> start(config(0).setProperty("hazelcast.max.join.seconds", "1")))
+			.withMessageContaining(address(1) + ", which uses the same process store under the cluster name 'blue'")
+			.satisfies((ex) -> assertThat(ex.getAction()).contains("processhub.cluster.name", "table-prefix"));
+	}
+
+	@Test
+	void nodeInModeAllowWaitsForStaleNodeThatClosesIdleConnections() throws Exception {
+		addRow(1);
+		this.table.advance(Duration.ofHours(1));
+		ServerSocket peer = listen(1);
+		this.starters.submit(() -> {
+			while (true) {
+				peer.accept().close();
+			}
+		});
+		assertThatExceptionOfType(HazelcastClusterJoinException.class).isThrownBy(this::startInModeAllow)
+			.withMessageContaining(address(1) + ", which has stopped its heartbeats");
+	}
+
+	@Test
+	void nodeInModeAllowDoesNotJoinOtherApplicationAtAddressOfKilledNode() {
+		start(config(1, new InMemoryNodeTable(), List.of()));
+		this.table.register(new Node("killed", "killed", List.of(address(1)), 10, VERSION, "certificate", true));
+		assertThatExceptionOfType(HazelcastClusterJoinException.class).isThrownBy(this::startInModeAllow)
+			.withMessageContaining("'killed'");
+	}
+
+	private void startInModeAllow() throws Exception {
+		NodeRegistration registration = new NodeRegistration(this.table, 10);
+		Config config = HazelcastClusterConfig.create(settings(0, List.of()), registration)
+			.setProperty("hazelcast.max.join.seconds", "2");
+		this.members
+			.register(HazelcastClusterMember.start(config, NodeTls.generate(registration, TlsMode.ALLOW), () -> {
+			}));
 	}
 
 	/**

@@ -8,18 +8,18 @@ package io.processhub.cluster.hazelcast.discovery;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import io.processhub.cluster.NodeRegistration.Snapshot;
 import io.processhub.cluster.NodeTable.Node;
 import io.processhub.cluster.NodeTable.Row;
 import io.processhub.cluster.hazelcast.discovery.AwaitedNode.Reason;
 import io.processhub.cluster.hazelcast.discovery.PortMonitor.State;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -107,6 +107,14 @@ class RowClassifierTests {
 		List<Row> rows = List.of(peer(5));
 		assertThat(NodeTableDiscovery.mergeCandidates(new Snapshot(rows, Duration.ZERO, false))).isEmpty();
 		assertThat(NodeTableDiscovery.mergeCandidates(new Snapshot(rows, Duration.ZERO, true))).hasSize(1);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "5.5.3,true,4,1", "5.5.3,true,5,0", "5.5.3,false,0,0", "5.7.0,true,0,0" })
+	void otherClusterIsAwaitedOnlyWhileItRunsWithSameMinorVersion(String version, boolean joined, int age,
+			int awaited) {
+		Row other = row("peer", "127.0.0.1:2", version, joined, age);
+		assertThat(RowClassifier.classifyOtherClusters(Map.of("blue", List.of(other)), "5.5.0")).hasSize(awaited);
 	}
 
 	private List<Reason> reasons(int second, Row... rows) {
