@@ -192,7 +192,7 @@ public final class NodeTls {
 	public static String reason(Throwable failure) {
 		String message = ErrorText.message(failure);
 		String root = ErrorText.message(NestedExceptionUtils.getMostSpecificCause(failure));
-		// A client that gives up before it has the keys sends its alert of two bytes
+		// A client that cancels before it has the keys sends its alert of two bytes
 		// unencrypted, which the JDK tries to decrypt
 		if (root.contains("AEAD cipher fragment (2)")) {
 			return "the peer has cancelled the handshake, probably after a timeout because a node is overloaded or was suspended";

@@ -13,7 +13,7 @@ import com.hazelcast.cluster.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One non-blocking attempt to connect to a port. Not thread-safe.
+ * A non-blocking attempt to connect to a port. Not thread-safe.
  */
 final class PortConnection implements AutoCloseable {
 
