@@ -246,6 +246,13 @@ class SimulationPlan {
 	}
 
 	/**
+	 * Return whether a local handler runs before the call returns to its caller.
+	 */
+	boolean isCallerRuns() {
+		return false;
+	}
+
+	/**
 	 * Return whether this plan simulates store outages.
 	 */
 	boolean hasOutages() {
@@ -304,6 +311,9 @@ class SimulationPlan {
 		ProcessType kept = type.withDurability(durability(member.name()))
 			.withJsonSerializer(FORM)
 			.withMaxConcurrency(maxConcurrency(member));
+		if (isCallerRuns()) {
+			kept = kept.withMaxConcurrency(0).withCallerRuns();
+		}
 		OnDemand onDemand = hasRooms() ? new OnDemand(Rooms.PATTERN, Duration.ofSeconds(2)) : null;
 		Map<String, ProcessType> types = new TreeMap<>(Map.of(TYPE, kept.withOnDemand(onDemand)));
 		if (hasAccounts()) {

@@ -53,6 +53,19 @@ class StoreQuorumSimulationTests {
 				SEEDS);
 	}
 
+	@Test
+	void callIsAppliedOnceIfItsHandlerOvertakesTheCaller() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 3) {
+
+			@Override
+			boolean isCallerRuns() {
+				return true;
+			}
+
+		};
+		QuorumSimulationTests.assertStrictly(plan + ", caller runs", plan, SEEDS);
+	}
+
 	/**
 	 * In this course, the winning side loses the record of a process while a reply of
 	 * that process waits for its write.
