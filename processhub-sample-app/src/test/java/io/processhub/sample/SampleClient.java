@@ -16,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
 
 import org.springframework.http.HttpStatus;
@@ -36,6 +37,8 @@ abstract class SampleClient {
 	private static final HttpClient CLIENT = HttpClient.newBuilder()
 		.version(HttpClient.Version.HTTP_1_1)
 		.connectTimeout(Duration.ofSeconds(10))
+		// The default executor grows to hundreds of threads, which starve the nodes
+		.executor(new ForkJoinPool(2))
 		.build();
 
 	private static final JsonMapper MAPPER = JsonMapper.builder().build();
