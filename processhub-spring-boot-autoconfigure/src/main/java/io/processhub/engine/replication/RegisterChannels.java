@@ -59,6 +59,8 @@ final class RegisterChannels {
 
 	private final Roster roster;
 
+	private final RemovedIncarnations removed;
+
 	/**
 	 * The queued commands by node id. A node has an entry while a request is in flight.
 	 */
@@ -66,12 +68,14 @@ final class RegisterChannels {
 
 	private final Set<String> unresponsive = ConcurrentHashMap.newKeySet();
 
-	RegisterChannels(HubContext context, Nodes nodes, Requests requests, RegisterTable table, Roster roster) {
+	RegisterChannels(HubContext context, Nodes nodes, Requests requests, RegisterTable table, Roster roster,
+			RemovedIncarnations removed) {
 		this.context = context;
 		this.nodes = nodes;
 		this.requests = requests;
 		this.table = table;
 		this.roster = roster;
+		this.removed = removed;
 	}
 
 	/**
@@ -84,7 +88,7 @@ final class RegisterChannels {
 		for (String node : nodeIds) {
 			if (node.equals(this.context.node().id())) {
 				ListedMembers listed = this.roster.listed();
-				round.add(node, new Response(this.table.execute(command), this.roster.report(listed)));
+				round.add(node, new Response(execute(command), this.roster.report(listed)));
 			}
 			else {
 				enqueue(node, new Pending(command, round));
@@ -201,7 +205,7 @@ final class RegisterChannels {
 		boolean addressed = request.readString().equals(this.context.node().id());
 		List<RegisterCommand> commands = request.readAll(RegisterCommand::readFrom);
 		ListedMembers listed = this.roster.listed();
-		List<RegisterReply> replies = addressed ? commands.stream().map(this.table::execute).toList() : List.of();
+		List<RegisterReply> replies = addressed ? commands.stream().map(this::execute).toList() : List.of();
 		boolean acquiring = commands.stream()
 			.anyMatch((command) -> command.kind() == RegisterCommand.Kind.PREPARE
 					|| command.kind() == RegisterCommand.Kind.PUBLISH);
@@ -216,6 +220,14 @@ final class RegisterChannels {
 				report.stamp().writeTo(writer);
 			}
 		};
+	}
+
+	private RegisterReply execute(RegisterCommand command) {
+		HolderSet published = command.holders();
+		if (published != null && this.removed.reportIfWitnessed(command.id(), published.lastIncarnation())) {
+			return RegisterReply.of(false, command.term());
+		}
+		return this.table.execute(command);
 	}
 
 	/**

@@ -38,8 +38,8 @@ final class RegisterCleaner {
 	/**
 	 * The registers that looked unused in the previous run of {@link #clean()}: their
 	 * highest promised term, by process id. A register is deleted only if it still looks
-	 * unused in the next run and has the same term, so that operations in flight are not
-	 * disturbed.
+	 * unused in the next run and has the same term or a stopped process, so that
+	 * operations in flight are not disturbed.
 	 */
 	private Map<String, Long> suspects = Map.of();
 
@@ -61,6 +61,9 @@ final class RegisterCleaner {
 	void stopped(String id, long incarnation) {
 		RegisterTable.Register register = this.table.find(id);
 		HolderSet set = (register != null) ? register.holders() : null;
+		if (set != null) {
+			this.removed.witness(id, incarnation);
+		}
 		if (register != null && set != null && set.incarnations().equals(List.of(incarnation))) {
 			this.table.delete(id, register);
 		}
@@ -85,18 +88,22 @@ final class RegisterCleaner {
 	 */
 	synchronized void clean() {
 		Map<String, Long> found = new HashMap<>();
-		List<Map.Entry<String, RegisterTable.Register>> due = new ArrayList<>();
+		List<Runnable> due = new ArrayList<>();
 		this.table.forEach((id, register) -> {
 			HolderSet set = register.holders();
 			if (set == null || !isRegistered(id, set)) {
 				found.put(id, register.promised());
 				if (Long.valueOf(register.promised()).equals(this.suspects.get(id))) {
-					due.add(Map.entry(id, register));
+					due.add(() -> clean(id, register));
+				}
+				else if (set != null && this.suspects.containsKey(id)) {
+					// Refused attempts to repair the register keep raising its term
+					due.add(() -> deleteIfStopped(id, register, set));
 				}
 			}
 		});
 		this.suspects = found;
-		due.stream().limit(MAX_QUERIES_PER_RUN).forEach((each) -> clean(each.getKey(), each.getValue()));
+		due.stream().limit(MAX_QUERIES_PER_RUN).forEach(Runnable::run);
 	}
 
 	private boolean isRegistered(String id, HolderSet set) {
@@ -121,12 +128,16 @@ final class RegisterCleaner {
 			}
 		}
 		else {
-			this.removed.among(id, List.of(set.lastIncarnation())).thenAccept((stopped) -> {
-				if (!stopped.isEmpty()) {
-					this.table.delete(id, register);
-				}
-			});
+			deleteIfStopped(id, register, set);
 		}
+	}
+
+	private void deleteIfStopped(String id, RegisterTable.Register register, HolderSet set) {
+		this.removed.among(id, List.of(set.lastIncarnation())).thenAccept((stopped) -> {
+			if (!stopped.isEmpty()) {
+				this.table.delete(id, register);
+			}
+		});
 	}
 
 }

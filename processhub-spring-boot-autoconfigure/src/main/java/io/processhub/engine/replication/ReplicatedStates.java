@@ -91,7 +91,7 @@ public final class ReplicatedStates {
 		HolderSelector selector = new HolderSelector(backupCount);
 		RemovedIncarnations removed = new RemovedIncarnations(context, registry, directory);
 		this.roster = new Roster(nodes, table);
-		this.channels = new RegisterChannels(context, nodes, requests, table, this.roster);
+		this.channels = new RegisterChannels(context, nodes, requests, table, this.roster, removed);
 		this.synchronizer = new RegisterSynchronizer(context, nodes, requests, table, this.roster);
 		RegisterAcquirer acquirer = new RegisterAcquirer(context, nodes, table, this.channels, selector, removed);
 		this.leases = new StateLeases(context, registry, nodes, table, acquirer, fence);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -19,10 +20,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.mockito.Mockito;
+import org.mockito.invocation.InvocationOnMock;
 
 import io.processhub.HubNode;
 import io.processhub.annotation.Durability;
 import io.processhub.cluster.MemberListRow;
+import io.processhub.directory.SlotOperation;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.records.DirectoryClient;
@@ -55,9 +58,7 @@ final class RegisterCluster implements AutoCloseable {
 	final List<Long> removedIncarnations = new ArrayList<>();
 
 	final DirectoryClient directory = mock(DirectoryClient.class,
-			withSettings().stubOnly()
-				.defaultAnswer((call) -> CompletableFuture.completedStage(
-						call.<List<Long>>getArgument(1).stream().filter(this.removedIncarnations::contains).toList())));
+			withSettings().stubOnly().defaultAnswer(this::answerAsDirectory));
 
 	final MemberListRow memberList = new MemberListRow(this::millis);
 
@@ -202,6 +203,16 @@ final class RegisterCluster implements AutoCloseable {
 		// Mockito would keep each cluster in memory, because the answers refer to it
 		Mockito.framework().clearInlineMock(this.directory);
 		this.started.forEach((node) -> node.supervisor.close());
+	}
+
+	private Object answerAsDirectory(InvocationOnMock call) {
+		if (call.getMethod().getName().equals("change")) {
+			call.<List<SlotOperation.MarkRemoved>>getArgument(0)
+				.forEach((removal) -> this.removedIncarnations.add(removal.incarnation()));
+			return CompletableFuture.completedStage(Map.of());
+		}
+		return CompletableFuture.completedStage(
+				call.<List<Long>>getArgument(1).stream().filter(this.removedIncarnations::contains).toList());
 	}
 
 	record Packet(RegisterNode from, RegisterNode to, byte[] bytes) {
