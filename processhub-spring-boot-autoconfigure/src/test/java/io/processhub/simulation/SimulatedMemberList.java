@@ -94,8 +94,12 @@ class SimulatedMemberList extends MemberListRow {
 		}
 		else {
 			this.lastReply.put(member, this.world.millis());
-			member.later(latency(), request.execute());
-			this.reportedMembers.put(member, memberIds());
+			Runnable reply = request.execute();
+			List<String> members = memberIds();
+			member.later(latency(), () -> {
+				this.reportedMembers.put(member, members);
+				reply.run();
+			});
 		}
 	}
 

@@ -103,10 +103,11 @@ public final class MemberListUpdater {
 	public CompletionStage<Boolean> start() {
 		this.running = true;
 		tick();
-		return await(this::isAdmitted, this.quorum.expiry().plus(STORE_TIMEOUT)).whenComplete((decided, failure) -> {
-			this.quorum.started();
-			this.nodes.refresh();
-		});
+		return await(this::isAdmitted, this.quorum.expiry().plus(RollCall.NEW_NODE_DELAY).plus(STORE_TIMEOUT))
+			.whenComplete((decided, failure) -> {
+				this.quorum.started();
+				this.nodes.refresh();
+			});
 	}
 
 	private boolean isAdmitted() {
@@ -340,7 +341,9 @@ public final class MemberListUpdater {
 		}
 		Long firstReply = this.firstReply;
 		if (replicated && firstReply != null) {
-			silence = Math.min(silence, this.quorum.expiry().minus(RECONNECT_TIME).toNanos() + now - firstReply);
+			silence = Math.min(silence,
+					this.quorum.expiry().plus(RollCall.NEW_NODE_DELAY).minus(RECONNECT_TIME).toNanos() + now
+							- firstReply);
 		}
 		return Duration.ofNanos(Math.max(0, silence));
 	}

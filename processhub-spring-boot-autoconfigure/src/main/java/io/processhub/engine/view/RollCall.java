@@ -33,6 +33,13 @@ record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration 
 	private static final Duration MINORITY_DELAY = Duration.ofSeconds(3);
 
 	/**
+	 * How much longer new nodes wait for an expired list. A former member waits for the
+	 * replicated state and is preferred, because new nodes would begin without that
+	 * state.
+	 */
+	static final Duration NEW_NODE_DELAY = Duration.ofSeconds(2);
+
+	/**
 	 * Return the list that should follow the current one.
 	 * @param silence how long the list has had no heartbeat
 	 * @param reset whether an operator has declared the absent nodes gone
@@ -74,7 +81,8 @@ record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration 
 		boolean lacksState = this.replicated && required.stream().anyMatch(this::isInSync)
 				&& present.stream().noneMatch(this::isInSync);
 		if (!present.contains(this.own.node()) || lacksState) {
-			return this.expiry;
+			boolean newNodes = this.replicated && !hasBeenInSync();
+			return newNodes ? this.expiry.plus(NEW_NODE_DELAY) : this.expiry;
 		}
 		return (2 * present.size() >= required.size()) ? Duration.ZERO : MINORITY_DELAY;
 	}
@@ -108,9 +116,12 @@ record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration 
 	 * nodes may have outdated state, or have joined a cluster that was already waiting.
 	 */
 	private boolean isNewCluster() {
-		return !anyView((view) -> view.synchronizedAt() > 0)
-				&& (this.own.list().awaited().stream().allMatch(this.own::hasLeft)
-						|| this.own.missing().equals(this.own.required()));
+		return !hasBeenInSync() && (this.own.list().awaited().stream().allMatch(this.own::hasLeft)
+				|| this.own.missing().equals(this.own.required()));
+	}
+
+	private boolean hasBeenInSync() {
+		return anyView((view) -> view.synchronizedAt() > 0);
 	}
 
 	private boolean anyView(Predicate<MemberListView> condition) {

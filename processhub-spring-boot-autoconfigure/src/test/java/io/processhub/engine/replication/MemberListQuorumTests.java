@@ -154,7 +154,7 @@ class MemberListQuorumTests extends AbstractMemberListTests {
 			.hasMessageContaining("cannot restore a quorum");
 		this.a.crash();
 		this.b.crash();
-		assertThat(this.cluster.advanceUntil(() -> hasQuorum(next), 11_100)).isTrue();
+		assertThat(this.cluster.advanceUntil(() -> hasQuorum(next), 13_100)).isTrue();
 		startOn(next);
 	}
 
@@ -183,6 +183,30 @@ class MemberListQuorumTests extends AbstractMemberListTests {
 		partition(this.a, this.b);
 		assertThat(this.cluster.members()).containsExactly(this.b);
 		assertThat(startOn(this.b).state).isEqualTo("x");
+	}
+
+	@Test
+	void processThatTheWinnerHasStoppedDoesNotStartAfterTheMerge() {
+		form(2);
+		startAndAppend(this.a, "x");
+		partition(this.a, this.b);
+		this.a.supervisor.instance = null;
+		this.a.unregister(1);
+		heal(this.a, this.b);
+		assertThat(this.cluster.completes(this.b.activate())).isFalse();
+		assertThat(this.cluster.removedIncarnations).contains(1L);
+	}
+
+	@Test
+	void registerOfAStoppedProcessIsDeletedAlthoughItsRepairIsRefused() {
+		form(3);
+		startAndAppend(this.a, "x");
+		this.a.crash();
+		this.c.unregister(1);
+		this.b.unregister(0);
+		regroup(this.b, this.c);
+		this.cluster.advance(4 * (int) ReplicatedStates.CLEAN_INTERVAL.toMillis());
+		assertThat(List.of(this.b, this.c)).allMatch((node) -> node.register().holders() == null);
 	}
 
 	@Test

@@ -108,7 +108,7 @@ class MemberListReplicationTests extends AbstractMemberListTests {
 		assertThat(this.cluster.members()).containsExactly(this.a, this.b);
 		this.a.crash();
 		regroup(this.b);
-		this.cluster.advance(12_000);
+		this.cluster.advance(14_000);
 		assertThat(startOn(this.b).state).isEmpty();
 	}
 
@@ -141,7 +141,7 @@ class MemberListReplicationTests extends AbstractMemberListTests {
 		this.a.pause(20_000);
 		this.a.execute(() -> instance.append(" stale").thenAccept(reply::complete));
 		this.b = this.cluster.start("b");
-		this.cluster.advance(12_000);
+		this.cluster.advance(14_000);
 		startAndAppend(this.b, "new");
 		assertThat(this.b.register().term()).isGreaterThan(this.a.register().term() + (1L << 36));
 		assertThat(this.cluster.advanceUntil(reply::isDone, 20_000)).isFalse();

@@ -28,9 +28,9 @@ class RollCallTests {
 	private final HubNode joined = new HubNode("2", "joined");
 
 	@Test
-	void memberThatLacksTheReplicatedStateWaitsForTheExpiry() {
-		assertThat(rollCall(true).nextList(EXPIRY.minusMillis(1), false)).isNull();
-		assertThat(rollCall(true).nextList(EXPIRY, false).members()).containsOnlyKeys(this.joined);
+	void newNodeWithoutTheReplicatedStateWaitsBeyondTheExpiry() {
+		assertThat(rollCall(true).nextList(EXPIRY.plusMillis(1999), false)).isNull();
+		assertThat(rollCall(true).nextList(EXPIRY.plusSeconds(2), false).members()).containsOnlyKeys(this.joined);
 	}
 
 	@Test
