@@ -52,6 +52,8 @@ class SimulatedMemberList extends MemberListRow {
 	 */
 	private final Map<SimulatedMember, Map<SimulatedMember, Long>> missing = new HashMap<>();
 
+	private final Map<SimulatedMember, List<SimulatedMember>> unseen = new HashMap<>();
+
 	private final Map<SimulatedMember, Long> lastReply = new HashMap<>();
 
 	private final Set<SimulatedMember> withOnlyCopy = new HashSet<>();
@@ -177,6 +179,14 @@ class SimulatedMemberList extends MemberListRow {
 			.toList();
 		Map<SimulatedMember, Long> since = this.missing.computeIfAbsent(member, (key) -> new HashMap<>());
 		since.keySet().retainAll(absent);
+		// A delayed membership change can add a node to the view after the contact has
+		// ended
+		// again. The detection time then begins anew
+		List<SimulatedMember> unseenBefore = this.unseen.put(member,
+				absent.stream().filter((other) -> !member.sees(other)).toList());
+		if (unseenBefore != null) {
+			unseenBefore.stream().filter(member::sees).forEach(since::remove);
+		}
 		absent.forEach((other) -> since.putIfAbsent(other, this.world.millis()));
 		return since;
 	}
