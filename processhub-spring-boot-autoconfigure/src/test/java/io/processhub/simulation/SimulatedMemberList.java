@@ -226,7 +226,10 @@ class SimulatedMemberList extends MemberListRow {
 	 */
 	boolean mayLackQuorum() {
 		long gone = countGone(memberIds());
-		return isUnavailable() ? gone > 0 || isRemovalUnknown() : 2 * gone > memberIds().size();
+		// Nodes that could not be admitted yet need the database to succeed the last
+		// member
+		boolean lastMemberLeaves = find(memberIds()).allMatch(SimulatedMember::isLeaving);
+		return isUnavailable() ? gone > 0 || lastMemberLeaves || isRemovalUnknown() : 2 * gone > memberIds().size();
 	}
 
 	/**
