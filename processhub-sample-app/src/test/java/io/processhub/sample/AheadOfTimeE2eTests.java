@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * was built.
  */
 @Tag("slow")
+@Tag("extended")
 class AheadOfTimeE2eTests {
 
 	private static final int DEVICES = 20;

@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("browser")
 @Tag("slow")
+@Tag("extended")
 class PricesE2eTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -29,6 +29,7 @@ class RoomE2eTests {
 		.withDatabase();
 
 	@Test
+	@Tag("extended")
 	void roomWakesWithItsGuestsAndRemindsThem() {
 		cluster.ensureNodes(2);
 		assertThat(cluster.node(0).post(GUESTS + "?name=ann").body()).isEqualTo("[\"ann\"]");

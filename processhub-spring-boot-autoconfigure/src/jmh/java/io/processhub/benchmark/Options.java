@@ -29,7 +29,7 @@ import org.springframework.util.Assert;
  * @param moved how many processes there are when nodes join and leave
  * @param duration how long calls are measured
  * @param warmUp for how long calls and single starts go on between their first measurement
- * and the others
+ * and the others; zero also skips the warm-up of batch starts
  * @param rate the calls per second and node while processes move
  * @param heap the heap of a node
  * @param jvmArguments more arguments for the JVMs of nodes

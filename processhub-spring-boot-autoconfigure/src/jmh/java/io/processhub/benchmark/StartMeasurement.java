@@ -26,7 +26,8 @@ final class StartMeasurement implements Measurement {
 		try (NodeCluster<BenchmarkNode> cluster = bench.launch()) {
 			for (int count : bench.options().counts()) {
 				measure(bench.figures(), cluster, count, true);
-				for (int i = 1; i < Math.min(MAX_WARM_UPS, WARM_UP / count); i++) {
+				int warmUps = bench.options().warmUp().isZero() ? 0 : Math.min(MAX_WARM_UPS, WARM_UP / count);
+				for (int i = 1; i < warmUps; i++) {
 					Bench.start(cluster, Bench.PREFIX, count);
 					Bench.stop(cluster, Bench.PREFIX, count);
 				}

@@ -56,6 +56,7 @@ import io.processhub.testing.DatabaseServer;
  */
 @Tag("database")
 @Tag("slow")
+@Tag("extended")
 class KillTests {
 
 	private static final Duration DURATION = Duration.ofSeconds(Integer.getInteger("kill.seconds", 5));
@@ -86,7 +87,6 @@ class KillTests {
 	}
 
 	@Test
-	@Tag("extended")
 	void processesThatSleepKeepWhatWasAnswered() throws IOException {
 		try (DatabaseServer server = DatabaseServer.mariadb("")) {
 			killAtRandom(server, Ledgers.SLEEPS, "mariadb");
@@ -98,7 +98,6 @@ class KillTests {
 	 * killed node has taken with it is found by the same check.
 	 */
 	@Test
-	@Tag("extended")
 	void onlyKilledNodesLoseWhatIsNotSaved() throws IOException {
 		try (DatabaseServer server = DatabaseServer.postgresql();
 				KillRun run = start(server, List.of("none", "auto", "cluster"), "memory")) {
@@ -111,7 +110,6 @@ class KillTests {
 	}
 
 	@Test
-	@Tag("extended")
 	void answersOutliveExceptionsAndThenTheirNode() throws IOException {
 		try (DatabaseServer server = DatabaseServer.postgresql();
 				ExceptionRun run = new ExceptionRun(server, classes, directory("exceptions"))) {

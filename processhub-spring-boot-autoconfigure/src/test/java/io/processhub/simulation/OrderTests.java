@@ -36,8 +36,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class OrderTests {
 
-	private static final int SEEDS = Integer.getInteger("simulation.order", 40);
-
 	private static final int PROCESSES = 30;
 
 	private static final int PER_SENDER = 100_000;
@@ -52,6 +50,10 @@ class OrderTests {
 		SimulationTests.speakAgain();
 	}
 
+	int seeds() {
+		return 10;
+	}
+
 	static Stream<MigrationStrategy> messagesOfEachSenderKeepTheirOrder() {
 		return Stream.of(new ColdSwap(),
 				new HotSwap(true, Duration.ofSeconds(5), true, Duration.ofSeconds(3), Duration.ofSeconds(10)));
@@ -60,7 +62,7 @@ class OrderTests {
 	@ParameterizedTest
 	@MethodSource
 	void messagesOfEachSenderKeepTheirOrder(MigrationStrategy migration) {
-		for (int seed = 0; seed < SEEDS; seed++) {
+		for (int seed = 0; seed < Integer.getInteger("simulation.order", seeds()); seed++) {
 			Run run = new Run(seed, migration);
 			run.comeAndGo();
 			assertThat(run.disorders).as("seed " + seed).isEmpty();

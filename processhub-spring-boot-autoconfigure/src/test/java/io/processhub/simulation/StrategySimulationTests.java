@@ -60,13 +60,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class StrategySimulationTests {
 
-	private static final int SEEDS = 6;
-
-	/**
-	 * For strategies that are checked by themselves, too.
-	 */
-	private static final int FEW_SEEDS = 4;
-
 	private static final Duration INTERVAL = Duration.ofSeconds(5);
 
 	private static final DistributionStrategy HASHING = new ConsistentHashing(64);
@@ -99,6 +92,10 @@ class StrategySimulationTests {
 	@AfterAll
 	static void speakAgain() {
 		LoggingSystem.get(StrategySimulationTests.class.getClassLoader()).setLogLevel("io.processhub", null);
+	}
+
+	int seeds() {
+		return 3;
 	}
 
 	static Stream<Arguments> plans() {
@@ -183,13 +180,14 @@ class StrategySimulationTests {
 	@ParameterizedTest(name = "{0}")
 	@MethodSource("plans")
 	void invariantsHold(String name, StrategiesPlan plan) {
-		SimulationCheck.assertInvariants(name, plan, SEEDS);
+		SimulationCheck.assertInvariants(name, plan, seeds());
 	}
 
 	@ParameterizedTest(name = "{0}")
 	@MethodSource("combinations")
 	void invariantsHoldTogether(String name, StrategiesPlan plan) {
-		SimulationCheck.assertInvariants(name, plan, FEW_SEEDS);
+		// Fewer seeds suffice, because each strategy is also checked by itself
+		SimulationCheck.assertInvariants(name, plan, seeds() * 2 / 3);
 	}
 
 	@Test

@@ -13,6 +13,7 @@ import org.springframework.test.context.TestPropertySource;
  * Tests for the endpoint on a port of its own.
  */
 @Tag("integration")
+@Tag("extended")
 @TestPropertySource(properties = { "spring.main.web-application-type=servlet", "management.server.port=0" })
 class ManagementPortEndpointTests extends EndpointWebContract {
 
