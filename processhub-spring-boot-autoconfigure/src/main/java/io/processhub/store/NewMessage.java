@@ -23,4 +23,25 @@ import org.jspecify.annotations.Nullable;
  */
 public record NewMessage(String processId, @Nullable String key, String name, byte[] body, Instant sentAt,
 		@Nullable Instant dueAt) implements MessageChange {
+
+	/**
+	 * The prefix of the key of a request's final outcome. The id of the request follows.
+	 */
+	public static final String OUTCOME_KEY_PREFIX = "processhub.outcome:";
+
+	/**
+	 * The prefix of the key of a request's timeout. The id of the request follows.
+	 */
+	public static final String TIMEOUT_KEY_PREFIX = "processhub.timeout:";
+
+	/**
+	 * Return the key of the timeout that this message makes obsolete.
+	 * @return the key, or {@code null} if this message cancels no timeout
+	 * @see WorkflowMessageStore#cancelsTimeouts()
+	 */
+	public @Nullable String cancelledKey() {
+		return (this.key != null && this.key.startsWith(OUTCOME_KEY_PREFIX))
+				? TIMEOUT_KEY_PREFIX + this.key.substring(OUTCOME_KEY_PREFIX.length()) : null;
+	}
+
 }

@@ -78,6 +78,17 @@ public interface WorkflowMessageStore extends MessageStore {
 	boolean cancel(String hub, String key);
 
 	/**
+	 * Return whether a commit that adds an outcome, with a state or in place of a
+	 * request, also deletes the delayed message with its
+	 * {@link NewMessage#cancelledKey()}. Otherwise the hub cancels a timeout only after
+	 * the requester has handled the outcome, so the timeout can overtake the outcome.
+	 * @return {@code false} by default
+	 */
+	default boolean cancelsTimeouts() {
+		return false;
+	}
+
+	/**
 	 * Delete the idempotency keys of the messages that the given processes have handled.
 	 * @param hub the hub id
 	 * @param processIds the process ids
