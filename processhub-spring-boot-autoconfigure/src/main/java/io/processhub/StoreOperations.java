@@ -81,8 +81,10 @@ public interface StoreOperations {
 	}
 
 	/**
-	 * Delete a durable message together with its idempotency key. If the message is
-	 * already due, its process may still handle it despite the deletion.
+	 * Delete a durable message together with its idempotency key. A message whose handler
+	 * has not begun is not handled, and a running task is
+	 * {@linkplain io.processhub.process.TaskContext#isCancelled() cancelled}. A running
+	 * handler of a process continues.
 	 * @param messageId the {@linkplain MessageInfo#id() id of the message}
 	 * @return a future of whether such a message existed
 	 */

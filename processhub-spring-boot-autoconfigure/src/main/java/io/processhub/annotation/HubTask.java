@@ -70,6 +70,16 @@ public @interface HubTask {
 	String per() default "";
 
 	/**
+	 * How long one attempt may run. The attempt is then
+	 * {@linkplain io.processhub.process.TaskContext#isCancelled() cancelled}, and fails
+	 * with a {@link java.util.concurrent.TimeoutException}. The time that a task waits in
+	 * its queue, or for the connection of its transaction, does not count. By default
+	 * there is no timeout.
+	 * @return a simple ({@code 30s}) or ISO-8601 duration
+	 */
+	String timeout() default "";
+
+	/**
 	 * How long running tasks may take to finish when their queue moves to another node.
 	 * They are then interrupted, and run again there. Defaults to the shutdown timeout of
 	 * the hub.

@@ -193,7 +193,8 @@ public final class HubTaskScanner {
 				(task, context) -> invocable.invoke(receiver.obtain(), new Object[] { task, context }),
 				TaskLimits.concurrency(resolve(annotation.concurrency(), "")),
 				TaskLimits.interval(resolve(annotation.rate(), ""), this.durations),
-				TaskLimits.key(annotation.per(), method));
+				TaskLimits.key(annotation.per(), method),
+				TaskLimits.timeout(resolve(annotation.timeout(), ""), this.durations));
 	}
 
 	private static void checkDistinct(TaskType task, TaskType other) {

@@ -27,6 +27,7 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 import io.processhub.annotation.HubTask;
+import io.processhub.time.Durations;
 
 /**
  * Parses the limits of a {@link HubTask}. All methods throw an
@@ -60,6 +61,16 @@ final class TaskLimits {
 					.formatted(rate));
 		return durations.apply(Objects.requireNonNullElse(parts.group(2), "1") + parts.group(3))
 			.dividedBy(Long.parseLong(parts.group(1)));
+	}
+
+	static @Nullable Duration timeout(String text, Function<String, Duration> durations) {
+		if (text.isEmpty()) {
+			return null;
+		}
+		Duration timeout = durations.apply(text);
+		Assert.isTrue(timeout.compareTo(Duration.ZERO) > 0,
+				() -> "the timeout '%s' must be positive, or empty for no timeout".formatted(text));
+		return Durations.bounded(timeout);
 	}
 
 	static Function<Object, String> key(String per, Method method) {

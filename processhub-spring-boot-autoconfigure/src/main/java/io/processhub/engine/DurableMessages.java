@@ -12,6 +12,7 @@ import io.processhub.engine.backlog.MessageGroups;
 import io.processhub.engine.backlog.UnhandledMessageCheck;
 import io.processhub.engine.messages.AbsentRecipients;
 import io.processhub.engine.messages.DurableSender;
+import io.processhub.engine.messages.MessageDeletions;
 import io.processhub.engine.messages.MessageNotifier;
 import io.processhub.engine.messages.MessagePoller;
 import io.processhub.engine.messages.MessageReader;
@@ -38,7 +39,7 @@ import io.processhub.engine.tasks.TaskDispatcher;
 record DurableMessages(MessageTable table, DurableSender sender, MessageWriter writer, MessageReader reader,
 		MessageResults results, MessagePoller poller, MessageBacklog backlog, MessageGroups groups,
 		MessageNotifier notifier, RequestSender requests, TaskDispatcher tasks, UnhandledMessageCheck check,
-		ProcessEraser eraser, AbsentRecipients absent) {
+		ProcessEraser eraser, AbsentRecipients absent, MessageDeletions deletions) {
 
 	void start() {
 		this.poller.start();

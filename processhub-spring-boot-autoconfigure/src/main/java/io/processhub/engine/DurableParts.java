@@ -13,6 +13,7 @@ import io.processhub.engine.lifecycle.BatchingProcessCreator;
 import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.messages.AbsentRecipients;
 import io.processhub.engine.messages.DurableSender;
+import io.processhub.engine.messages.MessageDeletions;
 import io.processhub.engine.messages.MessageNotifier;
 import io.processhub.engine.messages.MessagePoller;
 import io.processhub.engine.messages.MessageReader;
@@ -41,7 +42,8 @@ final class DurableParts {
 			NodeReadiness readiness, SpecReader specs, Observer observer) {
 		HubContext context = hub.context;
 		HubEnginePorts ports = hub.ports;
-		WorkflowMessages messages = new WorkflowMessages(context, table,
+		MessageDeletions deletions = new MessageDeletions(context, table, hub.nodes, hub.requests);
+		WorkflowMessages messages = new WorkflowMessages(context, table, deletions,
 				(id) -> hub.messages().notifier().notifyRecipients(id));
 		MessageWriter writer = new MessageWriter(context, table);
 		MessageResults results = new MessageResults(context, messages, writer, ports.monitor());
@@ -62,7 +64,7 @@ final class DurableParts {
 				new MessageBacklog(messages, notifier), new MessageGroups(context, table, notifier), notifier,
 				new RequestSender(context, sender, messages, notifier), tasks,
 				new UnhandledMessageCheck(context, hub.registry, messages),
-				new ProcessEraser(messages, writer, hub.commands, specs), absent);
+				new ProcessEraser(messages, writer, hub.commands, specs), absent, deletions);
 	}
 
 }

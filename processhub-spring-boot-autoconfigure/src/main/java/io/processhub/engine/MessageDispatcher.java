@@ -209,6 +209,12 @@ final class MessageDispatcher implements MessageReceiver {
 				reply(member, frame, CompletableFuture.completedStage(emptyBody(null)));
 			}
 			case NOTICE -> this.hub.readMessages(frame.body().readAll(WireReader::readString));
+			case DELETED -> {
+				if (this.hub.durable != null) {
+					this.hub.durable.deletions().onDeleted(frame.body().readAll(WireReader::readLong));
+				}
+				this.hub.requests.reply(member, frame.correlation(), emptyBody(null));
+			}
 			case REGISTER_COMMANDS ->
 				this.hub.requests.reply(member, frame.correlation(), this.hub.replicated.executeCommands(frame.body()));
 			case REGISTER_SYNC ->

@@ -8,6 +8,8 @@ package io.processhub.store;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import io.processhub.store.MessageStore.Slice;
 
@@ -60,6 +62,18 @@ public interface WorkflowMessageStore extends MessageStore {
 	 * @return the message, if there is one
 	 */
 	Optional<StoredMessage> find(String hub, long id);
+
+	/**
+	 * Return which of the given messages are waiting, delayed or failed. A node calls
+	 * this method every few seconds while it has unfinished messages in memory. The
+	 * default implementation {@linkplain #find reads} each message.
+	 * @param hub the hub id
+	 * @param ids any number of message ids
+	 * @return the ids of the messages that have been neither handled nor deleted
+	 */
+	default Set<Long> findExisting(String hub, Collection<Long> ids) {
+		return ids.stream().filter((id) -> find(hub, id).isPresent()).collect(Collectors.toSet());
+	}
 
 	/**
 	 * Find the delayed message with an idempotency key.

@@ -131,8 +131,8 @@ public final class DurableDelivery implements Envelope {
 		return this.request == null || (this.request.failureReported() && !correlation.reply());
 	}
 
-	boolean isFor(Instance instance) {
-		return this.recipient.is(instance);
+	boolean isDeliverableTo(Instance instance) {
+		return this.recipient.is(instance) && !this.stored.isDeleted();
 	}
 
 	/**

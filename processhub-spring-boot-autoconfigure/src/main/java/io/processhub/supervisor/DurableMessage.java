@@ -26,6 +26,11 @@ public interface DurableMessage {
 
 	int attempt();
 
+	/**
+	 * Return whether this message is known to have been deleted since it was read.
+	 */
+	boolean isDeleted();
+
 	HandledMessage removal();
 
 	Object payload();

@@ -90,7 +90,7 @@ final class HandlerInvocation {
 	 * turn any more
 	 */
 	@Nullable Outcome run() {
-		if (this.envelope instanceof DurableDelivery delivery && !delivery.isFor(this.instance)) {
+		if (this.envelope instanceof DurableDelivery delivery && !delivery.isDeliverableTo(this.instance)) {
 			delivery.leaveInStore();
 			return Outcome.dropped(this.envelope);
 		}

@@ -30,6 +30,22 @@ public interface TransactionListener {
 	}
 
 	/**
+	 * The transaction of a method is about to take a connection. Also called for
+	 * read-only transactions. May block.
+	 * @param share the part of the pool that tasks may use
+	 */
+	default void beforeConnect(TransactionOrigin origin, TaskConnections share) {
+	}
+
+	/**
+	 * The wait that began with {@link #beforeConnect} has ended. Must not throw.
+	 * @param poolExhausted whether the wait has timed out because all connections were in
+	 * use
+	 */
+	default void afterConnect(TransactionOrigin origin, boolean poolExhausted) {
+	}
+
+	/**
 	 * A transaction is about to begin.
 	 */
 	default void beforeBegin(TransactionOrigin origin) {
@@ -39,6 +55,13 @@ public interface TransactionListener {
 	 * A transaction has begun. Must not throw.
 	 */
 	default void afterBegin(TransactionOrigin origin) {
+	}
+
+	/**
+	 * Called inside the transaction, even a read-only one, before the method that has
+	 * begun it is invoked. An exception prevents the invocation.
+	 */
+	default void beforeMethod(TransactionOrigin origin) {
 	}
 
 	/**

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -21,6 +22,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ReflectionUtils;
 
+import io.processhub.supervisor.TaskConnections;
 import io.processhub.supervisor.TransactionListener;
 import io.processhub.supervisor.TransactionOrigin;
 
@@ -31,11 +33,20 @@ import io.processhub.supervisor.TransactionOrigin;
  */
 final class TransactionEventForwarder implements TransactionExecutionListener {
 
+	/**
+	 * The root causes with which HikariCP, Tomcat JDBC and DBCP report that all
+	 * connections are in use. An unreachable database has another root cause.
+	 */
+	private static final Set<String> POOL_TIMEOUTS = Set.of("java.sql.SQLTransientConnectionException",
+			"org.apache.tomcat.jdbc.pool.PoolExhaustedException", "java.util.NoSuchElementException");
+
 	private final Supplier<List<TransactionListener>> hubs;
 
 	private final TransactionalMethodInterceptor methods;
 
 	private final IntSupplier poolSize;
+
+	private final TaskConnections taskConnections;
 
 	/**
 	 * Create a forwarder.
@@ -47,6 +58,7 @@ final class TransactionEventForwarder implements TransactionExecutionListener {
 		this.hubs = hubs;
 		this.methods = methods;
 		this.poolSize = poolSize;
+		this.taskConnections = new TaskConnections(poolSize);
 	}
 
 	@Override
@@ -57,12 +69,19 @@ final class TransactionEventForwarder implements TransactionExecutionListener {
 			if (size > 0) {
 				this.hubs.get().forEach((hub) -> invocation.reserveConnection(hub, size));
 			}
+			this.hubs.get().forEach((hub) -> hub.beforeConnect(invocation, this.taskConnections));
 		}
 		publish(transaction, TransactionListener::beforeBegin);
 	}
 
 	@Override
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
+		TransactionalInvocation invocation = this.methods.current();
+		if (invocation != null && invocation.owns(transaction)) {
+			boolean exhausted = beginFailure != null && this.poolSize.getAsInt() > 0 && POOL_TIMEOUTS
+				.contains(NestedExceptionUtils.getMostSpecificCause(beginFailure).getClass().getName());
+			this.hubs.get().forEach((hub) -> hub.afterConnect(invocation, exhausted));
+		}
 		if (beginFailure == null) {
 			publish(transaction, TransactionListener::afterBegin);
 		}

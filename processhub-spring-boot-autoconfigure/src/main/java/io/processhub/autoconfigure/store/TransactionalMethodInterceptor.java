@@ -93,6 +93,7 @@ final class TransactionalMethodInterceptor {
 			return invocation.proceed();
 		}
 		List<TransactionListener> listeners = this.hubs.get();
+		listeners.forEach((listener) -> listener.beforeMethod(origin));
 		Object value = new ResultPublisher(invocation, origin, transaction, listeners).proceed();
 		if (!transaction.isReadOnly() && invocation instanceof ProxyMethodInvocation call
 				&& call.getProxy() instanceof Advised proxy && isOutermost(proxy)

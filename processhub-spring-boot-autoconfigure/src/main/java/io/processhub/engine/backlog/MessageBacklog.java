@@ -96,7 +96,10 @@ public final class MessageBacklog {
 	}
 
 	public CompletionStage<Boolean> drop(long id) {
-		return this.table.queryForCaller((store, hub) -> this.messages.drop(store, hub, id, true));
+		return this.table.queryForCaller((store, hub) -> this.messages.drop(store, hub, id, true))
+			.thenCompose((dropped) -> this.messages.deletions()
+				.announce(dropped ? List.of(id) : List.of())
+				.thenApply((announced) -> dropped));
 	}
 
 	/**

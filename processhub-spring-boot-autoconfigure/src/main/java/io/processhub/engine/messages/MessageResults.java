@@ -83,11 +83,15 @@ public final class MessageResults {
 	public CompletionStage<Boolean> record(ReceivedMessage message, CompletionStage<Result> result) {
 		Delivery delivery = new Delivery(message, this.writer.losses(), this.writer.sent());
 		this.open.add(delivery);
+		this.messages.deletions().track(message.id());
 		return result
 			.handle((done, failure) -> (failure != null) ? fail(message, FailureCode.unwrap(failure))
 					: finish(delivery, done))
 			.thenCompose((recorded) -> recorded)
-			.whenComplete((recorded, failure) -> this.open.remove(delivery));
+			.whenComplete((recorded, failure) -> {
+				this.open.remove(delivery);
+				this.messages.deletions().untrack(message.id());
+			});
 	}
 
 	private CompletionStage<Boolean> finish(Delivery delivery, Result result) {

@@ -120,12 +120,16 @@ public final class ProcessEraser {
 	}
 
 	private CompletionStage<Void> deleteMessages(String id, BiConsumer<String, EntryLockedException> onLock) {
+		Set<Long> deleted = ConcurrentHashMap.newKeySet();
 		return this.messages.table().queryForCaller((store, hub) -> {
 			boolean more = false;
 			for (MessageStatus status : UNHANDLED) {
 				List<MessageInfo> page = store.listOf(hub, status, id, 0, PAGE);
 				try {
-					page.forEach((message) -> this.messages.drop(store, hub, message.id(), false));
+					for (MessageInfo message : page) {
+						this.messages.drop(store, hub, message.id(), false);
+						deleted.add(message.id());
+					}
 				}
 				catch (EntryLockedException ex) {
 					onLock.accept(id, ex);
@@ -134,7 +138,9 @@ public final class ProcessEraser {
 				more |= page.size() == PAGE;
 			}
 			return more;
-		}).thenCompose((more) -> more ? deleteMessages(id, onLock) : CompletableFuture.completedStage(null));
+		})
+			.thenCompose((more) -> this.messages.deletions().announce(deleted).thenApply((announced) -> more))
+			.thenCompose((more) -> more ? deleteMessages(id, onLock) : CompletableFuture.completedStage(null));
 	}
 
 }

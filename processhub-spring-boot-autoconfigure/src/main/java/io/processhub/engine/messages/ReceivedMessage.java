@@ -95,6 +95,11 @@ public final class ReceivedMessage implements DurableMessage {
 	}
 
 	@Override
+	public boolean isDeleted() {
+		return this.messages.deletions().isDeleted(id());
+	}
+
+	@Override
 	public HandledMessage removal() {
 		MessageTable table = this.messages.table();
 		return new HandledMessage(id(),

@@ -52,14 +52,22 @@ public final class WorkflowMessages {
 
 	private final MessageTable table;
 
+	private final MessageDeletions deletions;
+
 	private final Consumer<String> notifier;
 
-	public WorkflowMessages(HubContext context, MessageTable table, Consumer<String> notifier) {
+	public WorkflowMessages(HubContext context, MessageTable table, MessageDeletions deletions,
+			Consumer<String> notifier) {
 		this.context = context;
 		this.table = table;
+		this.deletions = deletions;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 		this.notifier = notifier;
 		this.forwarding = new CoalescingTask(context.background(), "Forwarding requests", this::forwardNext);
+	}
+
+	public MessageDeletions deletions() {
+		return this.deletions;
 	}
 
 	public MessageTable table() {

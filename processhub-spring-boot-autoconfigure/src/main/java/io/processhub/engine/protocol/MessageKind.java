@@ -200,7 +200,13 @@ public enum MessageKind {
 	 * Carries the sender's knowledge of the member list, and the reply has that of the
 	 * receiver. Sent only if all nodes have {@code store-quorum}.
 	 */
-	ROLL_CALL;
+	ROLL_CALL,
+
+	/**
+	 * Carries the ids of deleted durable messages; the reply confirms that the receiver
+	 * will not begin to handle them.
+	 */
+	DELETED;
 
 	private static final MessageKind[] KINDS = values();
 

@@ -45,6 +45,11 @@ public final class Protocol {
 	 */
 	public static final int REGISTRY_CATCH_UP = 10;
 
+	/**
+	 * The first protocol version in which nodes announce deleted messages.
+	 */
+	public static final int DELETIONS = 10;
+
 	private Protocol() {
 	}
 

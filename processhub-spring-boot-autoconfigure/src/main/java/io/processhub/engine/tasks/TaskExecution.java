@@ -28,11 +28,9 @@ import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
 import io.processhub.process.TaskContext;
 import io.processhub.propagation.Propagation;
-import io.processhub.store.MessageTransaction;
 import io.processhub.supervisor.CommitFaults;
 import io.processhub.supervisor.DurableDelivery;
-import io.processhub.supervisor.TransactionListener;
-import io.processhub.supervisor.TransactionOrigin;
+import io.processhub.supervisor.TaskConnections.Permit;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.DeferredReply;
 import io.processhub.supervisor.handler.HandlerScope;
@@ -40,13 +38,17 @@ import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.work.GroupedTask;
 
 /**
- * Runs a single attempt of a task. If the method has a transaction on the database of the
- * store, that transaction also removes the task and adds its reply. The transaction is
- * rolled back if another attempt has already removed the task.
+ * Runs a single attempt of a task.
  */
-final class TaskExecution implements TransactionListener {
+final class TaskExecution {
 
 	private static final Log logger = LogFactory.getLog(TaskExecution.class);
+
+	/**
+	 * The delay before a task that has found no thread or connection returns to its
+	 * queue.
+	 */
+	private static final Duration REQUEUE_DELAY = Duration.ofSeconds(1);
 
 	private final CompletableFuture<DurableDelivery.Result> result = new CompletableFuture<>();
 
@@ -54,18 +56,11 @@ final class TaskExecution implements TransactionListener {
 
 	private boolean commitLost;
 
-	/**
-	 * The outcome of the transaction that has removed the task, if there is one.
-	 */
-	private @Nullable CompletableFuture<Boolean> commit;
+	private final AttemptCancellation cancellation;
 
-	private volatile boolean interrupted;
+	private final TaskTransaction transaction;
 
-	/**
-	 * Interrupts the thread or cancels the asynchronous result. Guarded by this object's
-	 * monitor.
-	 */
-	private @Nullable Runnable interruption;
+	private final TaskRunner runner;
 
 	private final TaskEnvironment environment;
 
@@ -73,10 +68,13 @@ final class TaskExecution implements TransactionListener {
 
 	private final ReceivedMessage message;
 
-	TaskExecution(TaskEnvironment environment, TaskType type, ReceivedMessage message) {
-		this.environment = environment;
-		this.type = type;
+	TaskExecution(TaskRunner runner, ReceivedMessage message, @Nullable Permit connection) {
+		this.runner = runner;
+		this.environment = runner.environment;
+		this.type = runner.type;
 		this.message = message;
+		this.cancellation = new AttemptCancellation(this.environment.context(), this.type, this::abandon);
+		this.transaction = new TaskTransaction(runner, message, connection, this.cancellation, this::prepareReply);
 	}
 
 	/**
@@ -95,37 +93,54 @@ final class TaskExecution implements TransactionListener {
 			executor().execute(this::run);
 		}
 		catch (RuntimeException | Error ex) {
-			logger.warn(
-					"No thread is available for the task '%s', which stays in its queue".formatted(this.type.name()),
-					ex);
-			this.environment.context()
-				.later(Duration.ofSeconds(1), () -> this.result.complete(DurableDelivery.Result.UNHANDLED));
+			requeueLater("thread", ex);
 		}
 	}
 
-	synchronized void interrupt() {
-		this.interrupted = true;
-		if (this.interruption != null) {
-			this.interruption.run();
+	/**
+	 * Cancel this attempt without counting it, so that the task runs again.
+	 */
+	void interrupt() {
+		this.cancellation.cancel("The task was interrupted");
+	}
+
+	void onDeleted() {
+		// The row also disappears when the transaction of this attempt commits
+		if (!this.transaction.hasRemovedTask()) {
+			this.cancellation.cancel("The task has been deleted, or another attempt has completed it");
 		}
 	}
 
-	private synchronized void onInterrupt(@Nullable Runnable interruption) {
-		this.interruption = interruption;
-		if (this.interrupted) {
-			interrupt();
-		}
+	private void requeueLater(String resource, Throwable cause) {
+		this.runner.warnings.warn(() -> "No %s is available for the task '%s', which stays in its queue"
+			.formatted(resource, this.type.name()), cause);
+		this.environment.context().later(REQUEUE_DELAY, this::skip);
+	}
+
+	private void skip() {
+		this.cancellation.finish();
+		this.transaction.releaseConnection();
+		this.runner.release(this);
+		this.result.complete(DurableDelivery.Result.UNHANDLED);
 	}
 
 	private void run() {
+		if (this.cancellation.isCancelled() || this.message.isDeleted()) {
+			skip();
+			return;
+		}
 		long began = this.environment.context().now();
 		CompletionStage<?> ended;
+		this.cancellation.enter();
 		try {
+			this.cancellation.resumeTimeout();
 			ended = invoke();
 		}
 		catch (Throwable ex) {
 			ended = CompletableFuture.failedStage(ex);
 		}
+		this.cancellation.leave();
+		this.transaction.releaseConnection();
 		ended.whenComplete((value, error) -> end(began, value, (error != null) ? FailureCode.unwrap(error) : null));
 	}
 
@@ -154,14 +169,13 @@ final class TaskExecution implements TransactionListener {
 	}
 
 	private @Nullable Object invokeMethod(Object task) throws Throwable {
-		this.environment.current().set(this);
-		onInterrupt(Thread.currentThread()::interrupt);
+		this.cancellation.throwIfCancelled();
+		this.environment.current().set(this.transaction);
 		try {
-			return this.type.invoker().invoke(task, new Attempt(this.message.key(), this.message.attempt()));
+			return this.type.invoker()
+				.invoke(task, new Attempt(this.message.key(), this.message.attempt(), this.cancellation));
 		}
 		finally {
-			onInterrupt(null);
-			Thread.interrupted();
 			this.environment.current().remove();
 		}
 	}
@@ -174,102 +188,80 @@ final class TaskExecution implements TransactionListener {
 			if (this.observation != HubObservation.NONE) {
 				entries.put(HandlerScope.OBSERVATION_KEY, this.observation.observation());
 			}
-			CompletionStage<?> started = deferred
-				.start(new Continuations(this.environment.propagation().bind(executor, values), entries));
-			onInterrupt(() -> executor.execute(deferred::cancel));
+			CompletionStage<?> started = deferred.start(new Continuations(
+					this.environment.propagation().bind(executor, values), entries, this.cancellation));
+			this.cancellation.onCancel(() -> executor.execute(deferred::cancel));
 			return started;
 		}
 		if (returned instanceof CompletionStage<?> stage) {
 			CompletableFuture<?> future = stage.toCompletableFuture();
-			onInterrupt(() -> executor.execute(() -> future.cancel(true)));
+			this.cancellation.onCancel(() -> executor.execute(() -> future.cancel(true)));
 			return future;
 		}
 		return CompletableFuture.completedStage(returned);
 	}
 
-	@Override
-	public boolean isWorkOfHandler(TransactionOrigin origin, Object value) {
-		return isCurrentTask(origin);
-	}
-
-	@Override
-	public boolean isCurrentTask(TransactionOrigin origin) {
-		return origin.isAround(this.type.method());
-	}
-
-	@Override
-	public void afterBegin(TransactionOrigin origin) {
-		try {
-			MessageTransaction transaction = isCurrentTask(origin) ? findTransaction() : null;
-			if (transaction != null) {
-				transaction.beginTask();
-			}
-		}
-		catch (RuntimeException ex) {
-			logger.debug("The transaction of a task cannot be joined before the task has run", ex);
-		}
-	}
-
-	@Override
-	public void afterMethod(TransactionOrigin origin, @Nullable Object value, @Nullable Throwable error) {
-		if (error != null || !isCurrentTask(origin)) {
-			return;
-		}
-		prepareReply(value);
-		MessageTransaction transaction = findTransaction();
-		if (transaction != null) {
-			CompletionStage<Boolean> completed = transaction.complete(this.environment.context().hubId(),
-					this.message.toCompleted());
-			Assert.state(completed != null, "The task has been deleted, or another attempt has completed it");
-			this.commit = completed.exceptionally((unknown) -> false).toCompletableFuture();
-		}
-	}
-
-	private @Nullable MessageTransaction findTransaction() {
-		try {
-			return this.environment.messages().table().transaction();
-		}
-		catch (IllegalStateException ex) {
-			logger.debug("The transaction of a task is on another database, so the task is removed separately", ex);
-			return null;
-		}
-	}
-
 	private void prepareReply(@Nullable Object value) {
 		Assert.state(!this.commitLost, CommitFaults.REASON);
 		// The method may have caught the interrupt and returned before its work was done
-		Assert.state(!this.interrupted, "The task was interrupted");
+		this.cancellation.throwIfCancelled();
 		if (this.message.isRequest()) {
 			this.message.reply(value);
 		}
 	}
 
 	private void end(long began, @Nullable Object value, @Nullable Throwable error) {
+		this.cancellation.finish();
+		Throwable timeout = this.cancellation.timeout();
+		this.observation.end((timeout != null) ? timeout : error);
+		if (error != null && this.transaction.isPoolExhausted()) {
+			requeueLater("database connection", error);
+			return;
+		}
 		long now = this.environment.context().now();
-		MethodStatistics statistics = this.environment.supervisor()
-			.statistics()
-			.of(this.type.typeName(), this.type.name());
-		statistics.handled(now, now - began);
-		this.observation.end(error);
+		statistics().handled(now, now - began);
+		this.runner.release(this);
+		complete(value, error);
+	}
+
+	private void abandon(Exception stack) {
+		if (!this.result.isDone()) {
+			logger.warn(("The task '%s' (message %d of hub '%s') is still running %d s after its cancellation. "
+					+ "The attempt is abandoned, but keeps its thread and any connection until the method ends")
+				.formatted(this.type.name(), this.message.id(), this.environment.context().hubId(),
+						AttemptCancellation.GRACE_PERIOD.toSeconds()),
+					stack);
+			complete(null, stack);
+		}
+	}
+
+	private void complete(@Nullable Object value, @Nullable Throwable error) {
+		if (this.result.isDone()) {
+			return;
+		}
 		try {
 			this.result.complete(resultOf(value, error));
 		}
 		catch (Throwable ex) {
-			if (this.interrupted || this.commitLost) {
+			Throwable failure = this.cancellation.isCancelled() ? this.cancellation.timeout() : ex;
+			if (failure == null || this.commitLost) {
 				this.result.complete(DurableDelivery.Result.UNHANDLED);
+				return;
 			}
-			else {
-				// A refusal, such as a declined card, is a regular result of a task
-				if (!this.type.method().redelivery().isTerminal(ex)) {
-					statistics.failed(now, Histogram.Failure.ERROR);
-				}
-				this.result.completeExceptionally(ex);
+			// A refusal, such as a declined card, is a regular result of a task
+			if (!this.type.method().redelivery().isTerminal(failure)) {
+				statistics().failed(this.environment.context().now(), Histogram.Failure.ERROR);
 			}
+			this.result.completeExceptionally(failure);
 		}
 	}
 
+	private MethodStatistics statistics() {
+		return this.environment.supervisor().statistics().of(this.type.typeName(), this.type.name());
+	}
+
 	private DurableDelivery.Result resultOf(@Nullable Object value, @Nullable Throwable error) throws Throwable {
-		if (this.commit != null && this.commit.getNow(false)) {
+		if (this.transaction.isCommitted()) {
 			if (error != null) {
 				SafeLog.warn(logger,
 						"The task '%s' counts as completed: its transaction was committed before the exception"
@@ -284,22 +276,37 @@ final class TaskExecution implements TransactionListener {
 		if (error != null) {
 			throw error;
 		}
-		Assert.state(this.commit == null, "The transaction of the task was rolled back");
+		Assert.state(!this.transaction.hasRemovedTask(), "The transaction of the task was rolled back");
 		prepareReply(value);
 		return DurableDelivery.Result.HANDLED;
 	}
 
-	private record Attempt(String idempotencyKey, int attempt) implements TaskContext {
+	private record Attempt(String idempotencyKey, int attempt,
+			AttemptCancellation cancellation) implements TaskContext {
+
+		@Override
+		public boolean isCancelled() {
+			return this.cancellation.isCancelled();
+		}
 	}
 
 	/**
 	 * The scope of a reactive or suspending task.
 	 */
-	private record Continuations(Executor executor, Map<Object, Object> context) implements HandlerScope {
+	private record Continuations(Executor executor, Map<Object, Object> context,
+			AttemptCancellation cancellation) implements HandlerScope {
 
 		@Override
 		public void execute(Runnable continuation) {
-			this.executor.execute(continuation);
+			this.executor.execute(() -> {
+				this.cancellation.enter();
+				try {
+					continuation.run();
+				}
+				finally {
+					this.cancellation.leave();
+				}
+			});
 		}
 
 		@Override

@@ -8,7 +8,6 @@ package io.processhub.engine.tasks;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -136,21 +135,16 @@ final class TaskQueue {
 			advanceAfter(Duration.ofNanos(delay));
 			return false;
 		}
-		return this.owner.threadsFor(this, this.running.isEmpty()) != null;
+		return this.owner.hasCapacityFor(this, this.running.isEmpty());
 	}
 
 	private void start(StoredMessage task) {
 		ReceivedMessage message = new ReceivedMessage(this.environment.messages(), this.id, 0, task,
 				this.owner.type.handlers());
-		TaskExecution execution = new TaskExecution(this.environment, this.owner.type, message);
-		TaskQueues.Permits threads = Objects.requireNonNull(this.owner.threadsFor(this, this.running.isEmpty()));
-		threads.acquire();
+		TaskExecution execution = this.owner.runner.prepare(message);
 		this.running.add(execution);
 		CompletionStage<DurableDelivery.Result> ended = execution.result()
-			.whenComplete((result, failure) -> update(() -> {
-				this.running.remove(execution);
-				threads.release();
-			}));
+			.whenComplete((result, failure) -> update(() -> this.running.remove(execution)));
 		this.environment.results().record(message, ended).whenComplete((recorded, failure) -> update(() -> {
 			this.buffer.finish(task);
 			if (Boolean.FALSE.equals(recorded)) {

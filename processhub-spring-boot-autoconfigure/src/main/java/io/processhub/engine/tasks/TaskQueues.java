@@ -10,8 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import io.processhub.engine.messages.ReadBudget;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.definition.TaskType;
@@ -23,10 +21,6 @@ import io.processhub.supervisor.definition.TaskType;
  */
 final class TaskQueues {
 
-	private static final int MAX_THREADS = 256;
-
-	private static final int RESERVED_THREADS = 32;
-
 	private static final int MAX_READS = 2;
 
 	private static final long MAX_PREFETCHED_BYTES = 4 << 20;
@@ -35,9 +29,9 @@ final class TaskQueues {
 
 	final TaskEnvironment environment;
 
-	private final Permits threads;
+	final TaskRunner runner;
 
-	private final Permits reserve = new Permits(RESERVED_THREADS);
+	private final Set<TaskQueue> waitingForCapacity = new LinkedHashSet<>();
 
 	final Permits reads = new Permits(MAX_READS);
 
@@ -48,7 +42,7 @@ final class TaskQueues {
 	TaskQueues(TaskType type, TaskEnvironment environment) {
 		this.type = type;
 		this.environment = environment;
-		this.threads = new Permits(Math.max(MAX_THREADS, type.concurrency()));
+		this.runner = new TaskRunner(type, environment, this::onCapacity);
 	}
 
 	synchronized void onTasksWaiting(String id) {
@@ -56,16 +50,24 @@ final class TaskQueues {
 	}
 
 	/**
-	 * Return the permits from which a queue can take a thread, or {@code null} if the
-	 * queue must wait. A reserve for idle queues keeps the hung tasks of some keys from
-	 * blocking all other keys.
+	 * Return whether this node can start a task of a queue. If not, the queue is advanced
+	 * when its turn comes.
 	 * @param idle whether the queue has no running task
 	 */
-	@Nullable Permits threadsFor(TaskQueue queue, boolean idle) {
-		if (this.threads.isAvailableTo(queue)) {
-			return this.threads;
+	boolean hasCapacityFor(TaskQueue queue, boolean idle) {
+		boolean available = this.runner.capacity(idle) > 0;
+		if (!available) {
+			this.waitingForCapacity.add(queue);
 		}
-		return (idle && this.reserve.isAvailableTo(queue)) ? this.reserve : null;
+		return available;
+	}
+
+	private synchronized void onCapacity() {
+		for (int turns = this.waitingForCapacity.size(); turns > 0 && this.runner.capacity(true) > 0; turns--) {
+			TaskQueue next = this.waitingForCapacity.iterator().next();
+			this.waitingForCapacity.remove(next);
+			next.advance();
+		}
 	}
 
 	void remove(String id, TaskQueue queue) {
@@ -77,6 +79,12 @@ final class TaskQueues {
 	 * ({@code -1}).
 	 */
 	void account(StoredMessage task, int sign) {
+		if (sign > 0) {
+			this.environment.messages().deletions().track(task.id());
+		}
+		else {
+			this.environment.messages().deletions().untrack(task.id());
+		}
 		long before = this.bytes;
 		this.bytes += sign * ReadBudget.sizeOf(task);
 		this.environment.memory().resize(before, this.bytes);

@@ -8,13 +8,14 @@ package io.processhub.store.jdbc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -230,6 +231,16 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 					(row, number) -> new StoredMessage(id, row.getString(1), row.getInt(2), row.getBytes(3)), id, hub))
 			.stream()
 			.findFirst();
+	}
+
+	@Override
+	public Set<Long> findExisting(String hub, Collection<Long> ids) {
+		return this.access.read(() -> {
+			Set<Long> existing = new HashSet<>();
+			RowsById.query(this.jdbc, "SELECT ID FROM " + this.table, "ID", "AND BODY IS NOT NULL", hub, ids,
+					(row) -> existing.add(row.getLong(1)));
+			return existing;
+		});
 	}
 
 	@Override

@@ -37,9 +37,11 @@ import io.processhub.supervisor.handler.MessageTypes;
  * @param concurrency the number of tasks of one queue that may run at once
  * @param interval the minimum time between two starts in one queue
  * @param key returns the key of a task, which is empty if there is only one queue
+ * @param timeout how long an attempt may run, or {@code null} if there is no limit
  */
 public record TaskType(String name, Class<?> argumentType, HandlerMethod method, Invoker invoker, int concurrency,
-		Duration interval, Function<Object, String> key) implements ProcessType.InstanceFactory {
+		Duration interval, Function<Object, String> key,
+		@Nullable Duration timeout) implements ProcessType.InstanceFactory {
 
 	/**
 	 * The prefix of the type names and the ids of queues.
@@ -49,6 +51,11 @@ public record TaskType(String name, Class<?> argumentType, HandlerMethod method,
 	private static final Duration IDLE = Duration.ofMinutes(1);
 
 	private static final Pattern READABLE_KEY = Pattern.compile("[\\w.@-]{0,100}");
+
+	public TaskType(String name, Class<?> argumentType, HandlerMethod method, Invoker invoker, int concurrency,
+			Duration interval, Function<Object, String> key) {
+		this(name, argumentType, method, invoker, concurrency, interval, key, null);
+	}
 
 	/**
 	 * Return the task whose queues have the given type, or {@code null} if the type is

@@ -1,0 +1,117 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.tasks;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.engine.messages.ReceivedMessage;
+import io.processhub.logging.RateLimitedLog;
+import io.processhub.supervisor.TaskConnections;
+import io.processhub.supervisor.definition.TaskType;
+
+/**
+ * Accounts for the threads and connections that the attempts of one task method use on
+ * this node, and cancels the attempts of deleted tasks. An abandoned attempt counts until
+ * its code has ended, which bounds the number of hung threads. Thread-safe.
+ */
+final class TaskRunner {
+
+	private static final int MAX_THREADS = 256;
+
+	private static final int RESERVED_THREADS = 32;
+
+	/**
+	 * The attempts whose code has not ended, with the ids of their messages.
+	 */
+	private final Map<TaskExecution, Long> attempts = new LinkedHashMap<>();
+
+	final TaskType type;
+
+	final TaskEnvironment environment;
+
+	final RateLimitedLog warnings;
+
+	private final TaskConnections.Borrower listener;
+
+	/**
+	 * The pool of the method, which is unknown until its first transaction. Attempts that
+	 * started earlier wait for their turn on their threads.
+	 */
+	private volatile @Nullable TaskConnections connections;
+
+	private boolean exhausted;
+
+	/**
+	 * Create a runner.
+	 * @param onCapacity called without a lock when there may be capacity again after
+	 * {@link #capacity} has returned 0
+	 */
+	TaskRunner(TaskType type, TaskEnvironment environment, Runnable onCapacity) {
+		this.type = type;
+		this.environment = environment;
+		this.listener = onCapacity::run;
+		this.warnings = new RateLimitedLog(LogFactory.getLog(TaskRunner.class), environment.context()::now);
+		environment.messages().deletions().addListener(this::onDeleted);
+	}
+
+	/**
+	 * Return how many more attempts this node can start. A reserve of threads for idle
+	 * queues keeps the hung tasks of some keys from blocking all other keys.
+	 * @param idleQueue whether the queue has no running task
+	 */
+	synchronized int capacity(boolean idleQueue) {
+		int threads = Math.max(MAX_THREADS, this.type.concurrency()) + (idleQueue ? RESERVED_THREADS : 0)
+				- this.attempts.size();
+		if (threads <= 0) {
+			this.exhausted = true;
+			return 0;
+		}
+		TaskConnections share = this.connections;
+		return (share != null) ? Math.min(threads, share.availableTo(this.listener)) : threads;
+	}
+
+	/**
+	 * Reserve capacity for an attempt, which the caller must start.
+	 */
+	synchronized TaskExecution prepare(ReceivedMessage message) {
+		TaskConnections share = this.connections;
+		TaskExecution execution = new TaskExecution(this, message, (share != null) ? requestConnection(share) : null);
+		this.attempts.put(execution, message.id());
+		return execution;
+	}
+
+	TaskConnections.Permit requestConnection(TaskConnections share) {
+		this.connections = share;
+		return share.request(this.listener);
+	}
+
+	void release(TaskExecution execution) {
+		boolean awaited;
+		synchronized (this) {
+			this.attempts.remove(execution);
+			awaited = this.exhausted;
+			this.exhausted = false;
+		}
+		if (awaited) {
+			this.listener.onAvailable();
+		}
+	}
+
+	private void onDeleted(Collection<Long> ids) {
+		List<TaskExecution> deleted;
+		synchronized (this) {
+			deleted = this.attempts.keySet().stream().filter((each) -> ids.contains(this.attempts.get(each))).toList();
+		}
+		deleted.forEach(TaskExecution::onDeleted);
+	}
+
+}

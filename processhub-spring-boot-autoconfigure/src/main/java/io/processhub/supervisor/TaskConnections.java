@@ -1,0 +1,142 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.IntSupplier;
+
+/**
+ * The share of a connection pool that the transactional tasks of all hubs may use
+ * together. A task method that has no connection may exceed the share, so that one slow
+ * method does not block the others. The last connection is always left to the
+ * application, unless the pool has only one. Thread-safe.
+ */
+public final class TaskConnections {
+
+	private final Map<Borrower, Integer> borrowed = new HashMap<>();
+
+	private final Set<Permit> pending = new LinkedHashSet<>();
+
+	private final Set<Borrower> waiting = new LinkedHashSet<>();
+
+	private final IntSupplier poolSize;
+
+	private int used;
+
+	/**
+	 * Create a share.
+	 * @param poolSize supplies the size of the pool, or 0 if it is unknown
+	 */
+	public TaskConnections(IntSupplier poolSize) {
+		this.poolSize = poolSize;
+	}
+
+	/**
+	 * Return how many more connections a borrower may use. If there are none, the
+	 * borrower is notified when its turn comes.
+	 */
+	public synchronized int availableTo(Borrower borrower) {
+		int available = count(borrower);
+		if (available == 0) {
+			this.waiting.add(borrower);
+		}
+		return available;
+	}
+
+	private int count(Borrower borrower) {
+		int size = this.poolSize.getAsInt();
+		if (size == 0) {
+			return Integer.MAX_VALUE;
+		}
+		int maximum = Math.max(1, size - 1);
+		int reserved = (this.used < maximum && !this.borrowed.containsKey(borrower)) ? 1 : 0;
+		return Math.max(reserved, Math.min(maximum, ConnectionShare.limit(size)) - this.used);
+	}
+
+	/**
+	 * Request a connection without blocking. The permit must be released, even if it is
+	 * never granted.
+	 */
+	public synchronized Permit request(Borrower borrower) {
+		Permit permit = new Permit(borrower);
+		this.pending.add(permit);
+		grantInOrder();
+		return permit;
+	}
+
+	private void grantInOrder() {
+		for (Iterator<Permit> permits = this.pending.iterator(); permits.hasNext();) {
+			Permit permit = permits.next();
+			if (count(permit.borrower) > 0) {
+				permits.remove();
+				this.used++;
+				this.borrowed.merge(permit.borrower, 1, Integer::sum);
+				permit.granted.countDown();
+			}
+		}
+	}
+
+	private void release(Permit permit) {
+		List<Borrower> candidates;
+		synchronized (this) {
+			if (!this.pending.remove(permit)) {
+				this.used--;
+				this.borrowed.computeIfPresent(permit.borrower, (borrower, count) -> (count > 1) ? count - 1 : null);
+			}
+			grantInOrder();
+			candidates = List.copyOf(this.waiting);
+		}
+		for (Borrower borrower : candidates) {
+			if (takeTurn(borrower)) {
+				borrower.onAvailable();
+			}
+		}
+	}
+
+	private synchronized boolean takeTurn(Borrower borrower) {
+		return count(borrower) > 0 && this.waiting.remove(borrower);
+	}
+
+	/**
+	 * A task method that uses the pool.
+	 */
+	@FunctionalInterface
+	public interface Borrower {
+
+		void onAvailable();
+
+	}
+
+	/**
+	 * The right of one attempt to take a connection.
+	 */
+	public final class Permit {
+
+		private final CountDownLatch granted = new CountDownLatch(1);
+
+		private final Borrower borrower;
+
+		private Permit(Borrower borrower) {
+			this.borrower = borrower;
+		}
+
+		public void await() throws InterruptedException {
+			this.granted.await();
+		}
+
+		public void release() {
+			TaskConnections.this.release(this);
+		}
+
+	}
+
+}
