@@ -106,6 +106,17 @@ public interface MessageStore {
 	Slice<String> recipients(String hub, String after, int limit);
 
 	/**
+	 * Return whether both {@link #release} and {@link #recipients} are certain to find
+	 * nothing. Implement this method only if it is cheaper than those two.
+	 * @param hub the hub id
+	 * @param now the current time
+	 * @return whether the hub can skip a poll, by default {@code false}
+	 */
+	default boolean isIdle(String hub, Instant now) {
+		return false;
+	}
+
+	/**
 	 * List the messages of one process in the order of their ids.
 	 * @param hub the hub id
 	 * @param status the status of the messages. Never {@code STUCK}, because a store

@@ -42,6 +42,14 @@ public final class MessagePoller {
 
 	private final CoalescingTask sweepTask;
 
+	private final CoalescingTask idleCheck;
+
+	/**
+	 * Whether the last sweep has found no message. The next turn then begins with one
+	 * query that usually makes the release and the sweep unnecessary.
+	 */
+	private volatile boolean quiet;
+
 	/**
 	 * The last process id that the scan for waiting messages has read. The next page
 	 * begins after this id, or at the start if it is empty.
@@ -67,6 +75,7 @@ public final class MessagePoller {
 		this.notifier = notifier;
 		this.releaseTask = new CoalescingTask(context.background(), "Releasing messages", this::release);
 		this.sweepTask = new CoalescingTask(context.background(), "Looking for messages", () -> sweep(MAX_SWEPT_PAGES));
+		this.idleCheck = new CoalescingTask(context.background(), "Checking for messages", this::pollUnlessIdle);
 	}
 
 	/**
@@ -78,11 +87,30 @@ public final class MessagePoller {
 			if (this.readiness.isRunning()) {
 				start();
 				if (hasTurn()) {
-					this.releaseTask.trigger();
-					this.sweepTask.trigger();
+					poll();
 				}
 			}
 		});
+	}
+
+	private void poll() {
+		if (this.quiet) {
+			this.idleCheck.trigger();
+		}
+		else {
+			this.releaseTask.trigger();
+			this.sweepTask.trigger();
+		}
+	}
+
+	private CompletionStage<?> pollUnlessIdle() {
+		return this.table.query((store, hub) -> store.isIdle(hub, this.table.now()))
+			.whenComplete((idle, failure) -> {
+				if (failure != null || !idle) {
+					this.quiet = false;
+					poll();
+				}
+			});
 	}
 
 	private boolean hasTurn() {
@@ -108,6 +136,7 @@ public final class MessagePoller {
 	private CompletionStage<Void> sweep(int pages) {
 		return this.table.query((store, hub) -> store.recipients(hub, this.sweepCursor, PAGE))
 			.thenCompose((waiting) -> {
+				this.quiet = waiting.items().isEmpty();
 				this.sweepCursor = waiting.more() ? waiting.items().get(waiting.items().size() - 1) : "";
 				return notifyRecipients(waiting).thenCompose((given) -> (waiting.more() && pages > 1) ? sweep(pages - 1)
 						: CompletableFuture.completedStage(null));

@@ -8,6 +8,7 @@ package io.processhub.store.jdbc;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 
@@ -44,6 +45,19 @@ final class ArrayParameters {
 			elements[i] = column.apply(rows.get(i));
 		}
 		return value(new Column(type, elements));
+	}
+
+	/**
+	 * Return whether an element of a binary array has at least the given number of bytes.
+	 */
+	boolean hasBinaryOfAtLeast(int size) {
+		for (Object value : this.values) {
+			if (value instanceof Column column && column.elements() instanceof byte[][] binaries
+					&& Arrays.stream(binaries).anyMatch((bytes) -> bytes != null && bytes.length >= size)) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	void bind(PreparedStatement statement) throws SQLException {

@@ -8,7 +8,9 @@ package io.processhub.store.jdbc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -21,6 +23,12 @@ import io.processhub.store.MessageStore.Slice;
  */
 final class DueMessages {
 
+	private static final String IS_IDLE = """
+			SELECT (SELECT ID FROM %1$s WHERE DUE_AT <= ? AND HUB_ID || '' = ? ORDER BY DUE_AT, ID LIMIT 1) IS NULL
+			AND (SELECT ID FROM %1$s WHERE PHASE = %2$s AND HUB_ID = ? ORDER BY PROCESS_ID, ID LIMIT 1) IS NULL""";
+
+	private final PostgresqlStatement idleCheck;
+
 	private final JdbcTemplate jdbc;
 
 	private final IndexedAccess access;
@@ -31,6 +39,16 @@ final class DueMessages {
 		this.jdbc = jdbc;
 		this.access = access;
 		this.table = table;
+		this.idleCheck = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()), IS_IDLE.formatted(table, MessageRows.WAITING));
+	}
+
+	/**
+	 * Return whether no row is due or waiting. For PostgreSQL only.
+	 */
+	boolean isIdle(String hub, Instant now) {
+		AtomicBoolean idle = new AtomicBoolean();
+		this.idleCheck.query(new ArrayParameters().value(now.toEpochMilli()).value(hub).value(hub), (row) -> idle.set(row.getBoolean(1)));
+		return idle.get();
 	}
 
 	Slice<String> release(String hub, Instant now, int limit) {

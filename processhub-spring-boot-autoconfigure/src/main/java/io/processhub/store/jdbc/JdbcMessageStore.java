@@ -164,6 +164,11 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
+	public boolean isIdle(String hub, Instant now) {
+		return this.transaction.isPostgresql() && this.transaction.read(() -> this.due.isIdle(hub, now));
+	}
+
+	@Override
 	public Slice<String> recipients(String hub, String after, int limit) {
 		return this.access.read(() -> this.queues.recipients(hub, after, limit));
 	}

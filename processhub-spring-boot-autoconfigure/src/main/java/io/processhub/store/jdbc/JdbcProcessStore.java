@@ -80,6 +80,8 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 
 	private final TakenRows taken;
 
+	private final PostgresqlTakes takes;
+
 	private final PostgresqlBatches batches;
 
 	private final Tombstones tombstones;
@@ -143,6 +145,7 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 		this.batches = new PostgresqlBatches(dataSource, this.transaction, tablePrefix, this.states.acknowledged(),
 				clock);
 		this.taken = new TakenRows(this.jdbc, this.table, clock, this.states, this.tombstones);
+		this.takes = new PostgresqlTakes(dataSource, this.transaction, this.table, this.states.acknowledged(), clock);
 		this.passivated = new PassivatedRows(this.jdbc, this.transaction, this.table, clock);
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
 		this.markers = new TransactionMarkers(dataSource, this.table, clock);
@@ -156,8 +159,8 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	@Override
 	public List<TakeResult> take(String hub, List<TakeRequest> requests) {
 		List<TakeRequest> sorted = requests.stream().sorted(Comparator.comparing(TakeRequest::id)).toList();
-		Map<String, TakeResult> results = this.transaction.change(hub, sorted.stream().map(TakeRequest::id),
-				() -> this.taken.take(hub, sorted));
+		Map<String, TakeResult> results = this.takes.tryTake(hub, sorted).orElseGet(() -> this.transaction.change(hub, sorted.stream().map(TakeRequest::id),
+				() -> this.taken.take(hub, sorted)));
 		return requests.stream().map((request) -> Objects.requireNonNull(results.get(request.id()))).toList();
 	}
 

@@ -8,6 +8,7 @@ package io.processhub.store.jdbc;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -109,6 +110,11 @@ final class JdbcStoreTransaction implements StoreTransaction {
 
 	@Override
 	public boolean save(String hub, StateSave save) {
+		if (TransactionWatch.of(this.bound, this.markers)
+			.writeWithCheck((expressions) -> this.joined.isSerializable(this.jdbc) ? null : this.states.saveReturning(this.jdbc, hub, save, expressions))) {
+			this.states.acknowledged().addIfCommitted(hub, save, end());
+			return true;
+		}
 		return write(hub, save, () -> this.states.save(this.jdbc, hub, List.of(save)).getOrDefault(save.id(), false));
 	}
 

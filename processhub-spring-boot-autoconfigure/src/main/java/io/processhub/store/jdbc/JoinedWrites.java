@@ -8,6 +8,7 @@ package io.processhub.store.jdbc;
 import java.sql.Connection;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,7 @@ final class JoinedWrites {
 		return result;
 	}
 
-	private boolean isSerializable(JdbcTemplate jdbc) {
+	boolean isSerializable(JdbcTemplate jdbc) {
 		Integer level = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
 		if (level == null && this.defaultIsolation == null) {
 			this.defaultIsolation = jdbc.execute(Connection::getTransactionIsolation);

@@ -44,6 +44,8 @@ final class PostgresqlStatement {
 
 	private final String sql;
 
+	private final ToastCompression compression = new ToastCompression();
+
 	private final @Nullable LockTimeouts locks;
 
 	private volatile @Nullable String settings;
@@ -69,14 +71,15 @@ final class PostgresqlStatement {
 	void query(ArrayParameters parameters, @Nullable RowCallbackHandler handler) {
 		Connection connection = DataSourceUtils.getConnection(this.dataSource);
 		try {
+			String settings = settings(connection) + this.compression.setting(connection, parameters);
 			// With some options, the driver confuses the columns of two queries. Those
 			// options also rule out auto-commit
 			boolean separate = handler != null && !connection.getAutoCommit();
 			if (separate) {
-				this.jdbc.execute(settings(connection));
+				this.jdbc.execute(settings);
 			}
 			try (PreparedStatement statement = connection
-				.prepareStatement(separate ? this.sql : settings(connection) + "; " + this.sql)) {
+				.prepareStatement(separate ? this.sql : settings + "; " + this.sql)) {
 				parameters.bind(statement);
 				statement.execute();
 				if (handler != null && (separate || statement.getMoreResults())) {

@@ -10,13 +10,14 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ReflectionUtils;
 
 /**
- * {@link TransactionProbe} for PostgreSQL, at the cost of one statement per commit. After
+ * {@link TransactionProbe} for PostgreSQL, at the cost of at most one statement per commit. After
  * a failed statement, PostgreSQL rejects all others and answers {@code COMMIT} with a
  * rollback, which its driver does not report. The probe therefore runs a query before the
  * commit, which fails in such a transaction. That query reads the transaction id, so that
@@ -24,6 +25,9 @@ import org.springframework.util.ReflectionUtils;
  * {@linkplain #limitIdleTime() limits the idle time}, because the state of a process is
  * written next. A statement that fails after the query is detected from the transaction
  * status that the server sends to the driver with each response.
+ * <p>
+ * If that status shows no failure and the store has not locked a row yet, the query is
+ * postponed, so that the update of the state can return its result.
  */
 final class PostgresqlTransactionProbe implements TransactionProbe {
 
@@ -34,6 +38,8 @@ final class PostgresqlTransactionProbe implements TransactionProbe {
 			+ "THEN SET_CONFIG('idle_in_transaction_session_timeout', '" + ReadCommittedTransactions.MAX_IDLE_MILLIS
 			+ "', TRUE) END";
 
+	private static final String EXPRESSIONS = "txid_current(), " + LIMIT_IDLE_TIME;
+
 	private static final @Nullable Method TRANSACTION_STATE = findTransactionState();
 
 	private final Connection connection;
@@ -41,6 +47,10 @@ final class PostgresqlTransactionProbe implements TransactionProbe {
 	private @Nullable String transactionId;
 
 	private boolean idleTimeLimited;
+
+	private boolean written;
+
+	private boolean postponed;
 
 	PostgresqlTransactionProbe(Connection connection) {
 		this.connection = connection;
@@ -56,13 +66,39 @@ final class PostgresqlTransactionProbe implements TransactionProbe {
 
 	@Override
 	public void beforeCompletion() throws SQLException {
-		this.transactionId = query("SELECT txid_current(), " + LIMIT_IDLE_TIME);
+		this.postponed = !this.written && isKnownToBeOpen();
+		if (!this.postponed) {
+			check();
+		}
+	}
+
+	@Override
+	public void beforeWrite() throws SQLException {
+		this.written = true;
+		if (this.postponed) {
+			check();
+		}
+	}
+
+	@Override
+	public boolean writeWithCheck(Function<String, @Nullable String> update) {
+		String id = this.postponed ? update.apply(EXPRESSIONS) : null;
+		if (id != null) {
+			this.transactionId = id;
+			this.postponed = false;
+		}
+		return id != null;
+	}
+
+	private void check() throws SQLException {
+		this.postponed = false;
+		this.transactionId = query("SELECT " + EXPRESSIONS);
 	}
 
 	@Override
 	public void verify() throws SQLException {
 		if (this.transactionId == null || !isKnownToBeOpen()) {
-			beforeCompletion();
+			check();
 		}
 	}
 

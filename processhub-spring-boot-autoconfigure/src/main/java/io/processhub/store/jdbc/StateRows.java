@@ -18,6 +18,7 @@ import java.util.function.ToLongFunction;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import io.processhub.store.StateSave;
@@ -157,15 +158,28 @@ final class StateRows {
 	private int[] write(JdbcTemplate jdbc, String hub, List<StateSave> saves, ToLongFunction<StateSave> lowest,
 			ToLongFunction<StateSave> highest) {
 		long now = this.clock.millis();
-		return jdbc.batchUpdate(
-				"UPDATE " + this.table + " SET STATE_VERSION = ?, STATE = ?, BOOK = ?, REVISION = ?, CHANGED_AT = ? "
-						+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.RUNNING
-						+ " AND EPOCH = ? AND REVISION BETWEEN ? AND ?",
-				saves.stream()
-					.map((save) -> new @Nullable Object[] { save.state().version(), save.state().state(),
-							save.state().calls(), save.revision(), now, save.id(), hub, save.epoch(),
-							lowest.applyAsLong(save), highest.applyAsLong(save) })
-					.toList());
+		return jdbc.batchUpdate(updateStatement(), saves.stream()
+			.map((save) -> arguments(hub, save, now, lowest.applyAsLong(save), highest.applyAsLong(save))).toList());
+	}
+
+	/**
+	 * Save a state on PostgreSQL, and evaluate expressions in the same statement.
+	 * @return the value of the first expression, or {@code null} if the row does not have
+	 * the expected epoch and revision
+	 */
+	@Nullable String saveReturning(JdbcTemplate jdbc, String hub, StateSave save, String expressions) {
+		return DataAccessUtils.singleResult(jdbc.query(updateStatement() + " RETURNING " + expressions, (row, number) -> row.getString(1),
+				arguments(hub, save, this.clock.millis(), this.acknowledged.lowestRevision(hub, save), save.revision())));
+	}
+
+	private String updateStatement() {
+		return "UPDATE " + this.table + " SET STATE_VERSION = ?, STATE = ?, BOOK = ?, REVISION = ?, CHANGED_AT = ? "
+				+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.RUNNING
+				+ " AND EPOCH = ? AND REVISION BETWEEN ? AND ?";
+	}
+
+	private static @Nullable Object[] arguments(String hub, StateSave save, long now, long lowest, long highest) {
+		return new @Nullable Object[] { save.state().version(), save.state().state(), save.state().calls(), save.revision(), now, save.id(), hub, save.epoch(), lowest, highest };
 	}
 
 	/**

@@ -33,7 +33,7 @@ final class TakenRows {
 	 * The value of the {@code FORMAT} column: the version of the format in which a row
 	 * holds serialized data, such as the spec and the state.
 	 */
-	private static final int FORMAT = 1;
+	static final int FORMAT = 1;
 
 	private final JdbcTemplate jdbc;
 

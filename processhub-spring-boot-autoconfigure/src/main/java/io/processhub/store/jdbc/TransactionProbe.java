@@ -7,6 +7,9 @@ package io.processhub.store.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries a database about the status of one transaction, to detect rollbacks and commits
@@ -28,6 +31,16 @@ interface TransactionProbe {
 	 * @throws SQLException if the database has rolled the transaction back
 	 */
 	default void beforeWrite() throws SQLException {
+	}
+
+	/**
+	 * Try to combine an update with the check before the commit, in one statement.
+	 * @param update receives the expressions for its {@code RETURNING} clause, and
+	 * returns the value of the first, or {@code null} if no row has matched
+	 * @return whether a row was updated
+	 */
+	default boolean writeWithCheck(Function<String, @Nullable String> update) {
+		return false;
 	}
 
 	/**

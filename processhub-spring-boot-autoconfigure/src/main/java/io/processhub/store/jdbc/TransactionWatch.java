@@ -9,10 +9,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
 import javax.sql.DataSource;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.Ordered;
 import org.springframework.jdbc.UncategorizedSQLException;
@@ -133,6 +136,14 @@ final class TransactionWatch implements TransactionSynchronization {
 		catch (SQLException ex) {
 			throw rolledBack(ex);
 		}
+	}
+
+	/**
+	 * Try a write that needs no {@link #beforeWrite()}.
+	 * @see TransactionProbe#writeWithCheck
+	 */
+	boolean writeWithCheck(Function<String, @Nullable String> update) {
+		return this.probe.writeWithCheck(update);
 	}
 
 	private static UnexpectedRollbackException rolledBack(Exception cause) {

@@ -1,0 +1,104 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc;
+
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+import javax.sql.DataSource;
+
+import io.processhub.store.StoredState;
+import io.processhub.store.TakeRequest;
+import io.processhub.store.TakeResult;
+
+/**
+ * Takes a batch of rows on PostgreSQL with a single statement, if each row is either
+ * missing or has a lower epoch. Otherwise the statement changes nothing, and
+ * {@link TakenRows} handles the whole batch. A partial commit would lose the information
+ * which rows are new if the rest of the batch had to be retried.
+ *
+ * @see PostgresqlBatches
+ */
+final class PostgresqlTakes {
+
+	/**
+	 * A row that lacks an acknowledged save is not usual, so that the loss is reported.
+	 * Neither is a row with the same epoch, because the network may delay this statement
+	 * until a retry has taken the row and the process has been passivated again.
+	 */
+	private static final String TAKE = """
+			WITH REQUESTS AS (SELECT U.*, P.EPOCH IS NULL AS MISSING,
+			CASE WHEN P.EPOCH IS NULL THEN U.CAUSE <> 'WOKEN' AND U.SAVED_EPOCH IS NULL
+			ELSE P.PHASE <> %3$d AND P.EPOCH < U.EPOCH AND (P.INCARNATION = U.INCARNATION OR U.CAUSE = 'STARTED')
+			AND (U.SAVED_EPOCH IS NULL OR (P.EPOCH, P.REVISION) >= (U.SAVED_EPOCH, U.SAVED_REVISION)) END AS USUAL
+			FROM UNNEST(?::TEXT[], ?::INT8[], ?::INT8[], ?::INT8[], ?::TEXT[], ?::BYTEA[], ?::TEXT[], ?::INT8[], ?::INT8[])
+			U (ID, SLOT, INCARNATION, EPOCH, NODE, SPEC, CAUSE, SAVED_EPOCH, SAVED_REVISION)
+			LEFT JOIN LATERAL (SELECT PHASE, INCARNATION, EPOCH, REVISION FROM %1$s
+			WHERE PROCESS_ID = U.ID AND HUB_ID || '' = ? FOR NO KEY UPDATE) P ON TRUE),
+			ACCEPTED AS (SELECT * FROM REQUESTS WHERE (SELECT BOOL_AND(USUAL) FROM REQUESTS)),
+			UPDATED AS (UPDATE %1$s P SET PHASE = %2$d, REVISION = -ABS(P.REVISION), EPOCH = A.EPOCH,
+			INCARNATION = A.INCARNATION, NODE_NAME = A.NODE, SPEC = A.SPEC, WAKE_AT = NULL, CHANGED_AT = ?
+			FROM ACCEPTED A WHERE NOT A.MISSING AND P.PROCESS_ID = ANY (ARRAY[A.ID]) AND P.HUB_ID || '' = ?
+			RETURNING A.ID, P.EPOCH, P.STATE_VERSION, P.STATE, P.BOOK),
+			INSERTED AS (INSERT INTO %1$s (PROCESS_ID, SLOT, PHASE, INCARNATION, EPOCH, REVISION, NODE_NAME, FORMAT,
+			SPEC, STATE_VERSION, CHANGED_AT, HUB_ID)
+			SELECT ID, SLOT, %2$d, INCARNATION, EPOCH, 0, NODE, %4$d, SPEC, 0, ?, ? FROM ACCEPTED WHERE MISSING)
+			SELECT *, FALSE FROM UPDATED UNION ALL SELECT ID, EPOCH, 0, NULL, NULL, TRUE FROM ACCEPTED WHERE MISSING""";
+
+	private final ReadCommittedTransactions transaction;
+
+	private final AcknowledgedSaves acknowledged;
+
+	private final Clock clock;
+
+	private final PostgresqlStatement take;
+
+	PostgresqlTakes(DataSource dataSource, ReadCommittedTransactions transaction, String table,
+			AcknowledgedSaves acknowledged, Clock clock) {
+		this.transaction = transaction;
+		this.acknowledged = acknowledged;
+		this.clock = clock;
+		this.take = new PostgresqlStatement(dataSource, transaction.locks(), String.format(Locale.ROOT, TAKE, table,
+				JdbcProcessStore.RUNNING, JdbcProcessStore.REMOVED, TakenRows.FORMAT));
+	}
+
+	/**
+	 * Take all of the rows, or none.
+	 * @param requests the requests, sorted by process id
+	 * @return the results by process id, if the rows have been taken
+	 */
+	Optional<Map<String, TakeResult>> tryTake(String hub, List<TakeRequest> requests) {
+		if (!this.transaction.isPostgresql() || requests.stream().anyMatch((request) -> request.copy() != null)) {
+			return Optional.empty();
+		}
+		ArrayParameters parameters = parameters(hub, requests);
+		Map<String, TakeResult> results = new HashMap<>();
+		this.transaction.executeSingle(() -> this.take.query(parameters, (row) -> results.put(row.getString(1),
+				new TakeResult(row.getLong(2), false, new StoredState(row.getInt(3), row.getBytes(4), row.getBytes(5)), row.getBoolean(6)))));
+		return results.isEmpty() ? Optional.empty() : Optional.of(results);
+	}
+
+	private ArrayParameters parameters(String hub, List<TakeRequest> requests) {
+		List<String> ids = requests.stream().map(TakeRequest::id).toList();
+		Map<String, AcknowledgedSaves.Save> saves = this.acknowledged.of(hub, ids);
+		long now = this.clock.millis();
+		return new ArrayParameters().texts(requests, TakeRequest::id)
+			.numbers(requests, (request) -> (long) request.slot())
+			.numbers(requests, TakeRequest::incarnation)
+			.numbers(requests, TakeRequest::epoch)
+			.texts(requests, TakeRequest::node)
+			.binaries(requests, TakeRequest::spec)
+			.texts(requests, (request) -> request.cause().name())
+			.numbers(ids, (id) -> saves.containsKey(id) ? saves.get(id).epoch() : null)
+			.numbers(ids, (id) -> saves.containsKey(id) ? saves.get(id).revision() : null)
+			.value(hub).value(now).value(hub).value(now).value(hub);
+	}
+
+}
