@@ -5,6 +5,7 @@
 
 package io.processhub.engine;
 
+import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
@@ -12,10 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.cluster.MemberListStore;
+import io.processhub.engine.database.StoreTime;
 import io.processhub.logging.ErrorText;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
 import io.processhub.supervisor.CommitFaults;
+import io.processhub.time.HubScheduler;
 
 /**
  * The store for processes that survive a full cluster restart, with its settings.
@@ -62,6 +65,15 @@ public record HubEngineStore(ProcessStore store, Executor executor, @Nullable Me
 		catch (UnsupportedOperationException ex) {
 			return ErrorText.message(ex);
 		}
+	}
+
+	/**
+	 * Return the scheduler for a hub, which follows the clock of the store if there is
+	 * one.
+	 */
+	static HubScheduler scheduler(@Nullable HubEngineStore store, HubScheduler local, String hubId) {
+		InstantSource clock = (store != null && !local.isManual()) ? store.store().clock() : null;
+		return (store != null && clock != null) ? new StoreTime(local, hubId, clock, store.executor()) : local;
 	}
 
 	static MemberListStore requireMemberLists(@Nullable HubEngineStore store) {

@@ -24,6 +24,7 @@ import io.processhub.HubNotRunningException;
 import io.processhub.MessageSerializationException;
 import io.processhub.StopReason;
 import io.processhub.cluster.Registration;
+import io.processhub.engine.database.StoreTime;
 import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.move.ShutdownDeadline;
 import io.processhub.engine.replication.ReplicatedStates;
@@ -146,7 +147,8 @@ final class NodeSession {
 		}
 		return this.hub.nodes.announce()
 			.thenRun(this.hub.nodes::requireSupportedReleases)
-			.thenCompose((announced) -> withMemberList(MemberListUpdater::start))
+			.thenCompose((announced) -> readStoreClock())
+			.thenCompose((read) -> withMemberList(MemberListUpdater::start))
 			.thenCompose((decided) -> this.startup.require("the directory of its processes to load from the cluster",
 					withRetries(this.hub.synchronizer::load, STARTUP_RETRIES)))
 			.thenCompose((loaded) -> this.startup.require("its stored processes to be restored from the database",
@@ -194,6 +196,12 @@ final class NodeSession {
 				.thenCompose((unlisted) -> CompletableFuture.failedStage(failure)))
 			.thenAccept((started) -> logger
 				.debug("Hub '%s' runs on %s".formatted(this.hub.context.hubId(), this.hub.context.node())));
+	}
+
+	private CompletionStage<Boolean> readStoreClock() {
+		return (this.hub.context.scheduler() instanceof StoreTime time)
+				? this.startup.attempt("the time of the database", time.refresh().handleAsync((read, failure) -> true, this.hub.context.background()))
+				: CompletableFuture.completedStage(true);
 	}
 
 	private CompletionStage<Boolean> withMemberList(Function<MemberListUpdater, CompletionStage<Boolean>> step) {

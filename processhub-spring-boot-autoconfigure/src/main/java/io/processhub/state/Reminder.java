@@ -75,7 +75,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	 * next time
 	 */
 	public static Reminder of(When when, HubScheduler time, ReminderMessage message) {
-		long now = time.currentTimeMillis();
+		long now = time.sharedTimeMillis();
 		long maxLateness = (when.patience() != null) ? when.patience().toMillis() : -1;
 		if (when.cron() != null && when.zone() != null) {
 			Instant next = time.next(when.cron(), when.zone(), Instant.ofEpochMilli(now));
@@ -112,11 +112,11 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	 * @return the next occurrence, or {@code null} if there is none
 	 */
 	public @Nullable Reminder next(HubScheduler time) {
-		if (Math.max(this.due, time.currentTimeMillis()) < this.planned) {
+		if (Math.max(this.due, time.sharedTimeMillis()) < this.planned) {
 			// A redrive does not replace the next regular occurrence
 			return at(this.planned, this.planned, 0);
 		}
-		long now = Math.max(time.currentTimeMillis(), this.planned);
+		long now = Math.max(time.sharedTimeMillis(), this.planned);
 		if (this.period > 0) {
 			long next = this.planned + ((now - this.planned) / this.period + 1) * this.period;
 			return at(next, next, 0);
@@ -132,7 +132,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	 * is left.
 	 */
 	public Reminder afterFailure(HubScheduler time, String error) {
-		long retryAt = Math.max(time.currentTimeMillis(), this.due) + BACKOFF.nominalDelay(this.failures).toMillis();
+		long retryAt = Math.max(time.sharedTimeMillis(), this.due) + BACKOFF.nominalDelay(this.failures).toMillis();
 		Reminder next = next(time);
 		Reminder after = ((next != null && next.due <= retryAt) ? next : at(retryAt, this.planned, this.failures + 1))
 			.withError(StringUtils.truncate(error, MAX_ERROR_LENGTH));
@@ -155,7 +155,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	 * Return a copy that is due now and has all its attempts.
 	 */
 	public Reminder redrive(HubScheduler time) {
-		long now = time.currentTimeMillis();
+		long now = time.sharedTimeMillis();
 		Reminder next = (this.planned > now) ? this : next(time);
 		return at(now, (next != null && (this.period > 0 || this.cron != null)) ? next.planned : now, 0);
 	}

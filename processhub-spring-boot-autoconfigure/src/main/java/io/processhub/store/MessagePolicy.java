@@ -25,7 +25,7 @@ public record MessagePolicy(StoreCodec codec, int maxAttempts, Duration initialD
 		Duration maxDelay, Duration keepKeys) {
 
 	/**
-	 * Return the backoff before the next attempt.
+	 * Return the backoff before the next attempt, without jitter.
 	 * @param attempts the number of failed attempts so far
 	 * @return the backoff, or {@code null} if no attempts are left
 	 */

@@ -7,6 +7,7 @@ package io.processhub.store;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -222,6 +223,16 @@ public interface ProcessStore {
 	 */
 	default MessageStore messages() {
 		throw new UnsupportedOperationException("The ProcessStore of the application does not implement messages()");
+	}
+
+	/**
+	 * Return the clock of the database, which all nodes then follow for the due times of
+	 * messages and reminders. This method does not block, but reading the clock may. Each
+	 * hub reads the clock when it starts, and about twice a minute.
+	 * @return the clock, or {@code null} (the default) if each node uses its own
+	 */
+	default @Nullable InstantSource clock() {
+		return null;
 	}
 
 }

@@ -94,7 +94,7 @@ final class ReminderScheduler implements Runnable {
 			ReminderScheduler reminderScheduler = cell.reminderScheduler();
 			Reminder before = reminderScheduler.reminders.get(name);
 			reminderScheduler.change(name, (before != null && reminder != null && cell.phase() == Phase.STARTING)
-					? reminder.mergeWithExisting(before, reminderScheduler.scheduler().currentTimeMillis()) : reminder);
+					? reminder.mergeWithExisting(before, reminderScheduler.scheduler().sharedTimeMillis()) : reminder);
 			reminderScheduler.markDequeued(name);
 			return true;
 		});
@@ -183,7 +183,7 @@ final class ReminderScheduler implements Runnable {
 		if (next != this.timerDueAt) {
 			cancelTimer();
 			if (next != Long.MAX_VALUE) {
-				setTimerTo(next, next - scheduler().currentTimeMillis());
+				setTimerTo(next, next - scheduler().sharedTimeMillis());
 			}
 		}
 	}
@@ -223,7 +223,7 @@ final class ReminderScheduler implements Runnable {
 	}
 
 	private void enqueueDue() {
-		long now = scheduler().currentTimeMillis();
+		long now = scheduler().sharedTimeMillis();
 		List<String> due = new ArrayList<>();
 		this.reminders.byName().forEach((name, reminder) -> {
 			if (reminder.due() <= now && !this.enqueued.contains(name)) {

@@ -236,6 +236,11 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	}
 
 	@Override
+	public boolean isManual() {
+		return true;
+	}
+
+	@Override
 	public @Nullable Instant next(String cron, ZoneId zone, Instant after) {
 		return CronTimes.next(cron, zone, after);
 	}

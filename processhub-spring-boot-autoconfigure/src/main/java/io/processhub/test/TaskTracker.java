@@ -63,6 +63,11 @@ final class TaskTracker {
 				return scheduler.currentTimeMillis();
 			}
 
+	@Override
+	public boolean isManual() {
+		return scheduler.isManual();
+	}
+
 			@Override
 			public @Nullable Instant next(String cron, ZoneId zone, Instant after) {
 				return scheduler.next(cron, zone, after);

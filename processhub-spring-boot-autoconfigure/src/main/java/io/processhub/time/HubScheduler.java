@@ -53,6 +53,24 @@ public interface HubScheduler {
 	}
 
 	/**
+	 * Return the time by which the due times of messages and reminders are computed and
+	 * compared. A hub overrides this method to follow the clock of its database.
+	 * @return the milliseconds since the epoch
+	 */
+	default long sharedTimeMillis() {
+		return currentTimeMillis();
+	}
+
+	/**
+	 * Return whether a test controls the time. The hub then ignores the clock of its
+	 * database, and retries messages without jitter.
+	 * @return whether the time is manual
+	 */
+	default boolean isManual() {
+		return false;
+	}
+
+	/**
 	 * Return the next time that matches a cron expression.
 	 * @param cron the expression, with six fields
 	 * @param zone the time zone in which the expression is evaluated

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.jdbc.DatabaseDriver;
 
+import io.processhub.store.jdbc.CurrentTimeSql;
+
 /**
  * SQL expressions for heartbeats by the clock of the database.
  *
@@ -22,10 +24,9 @@ record DatabaseClock(String now) {
 	 */
 	static @Nullable DatabaseClock of(DatabaseDriver database) {
 		return switch (database) {
-			case POSTGRESQL, H2 -> new DatabaseClock("CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000 AS BIGINT)");
-			// UNIX_TIMESTAMP(NOW(3)) would be ambiguous when daylight saving time ends
+			case POSTGRESQL, H2 -> new DatabaseClock(CurrentTimeSql.POSTGRESQL);
 			case MARIADB, MYSQL ->
-				new DatabaseClock("(TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000)");
+				new DatabaseClock(CurrentTimeSql.MYSQL);
 			default -> null;
 		};
 	}

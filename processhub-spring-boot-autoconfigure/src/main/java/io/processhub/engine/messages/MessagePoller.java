@@ -82,7 +82,7 @@ public final class MessagePoller {
 	 * Start polling, until the hub stops.
 	 */
 	public void start() {
-		long untilNextTurn = TURN_MILLIS - Math.floorMod(this.context.scheduler().currentTimeMillis(), TURN_MILLIS);
+		long untilNextTurn = TURN_MILLIS - Math.floorMod(this.context.scheduler().sharedTimeMillis(), TURN_MILLIS);
 		this.context.pollLater(Duration.ofMillis(untilNextTurn), () -> {
 			if (this.readiness.isRunning()) {
 				start();
@@ -115,7 +115,7 @@ public final class MessagePoller {
 
 	private boolean hasTurn() {
 		List<HubNode> all = this.nodes.cluster().view().nodes();
-		long turn = this.context.scheduler().currentTimeMillis() / TURN_MILLIS;
+		long turn = this.context.scheduler().sharedTimeMillis() / TURN_MILLIS;
 		return this.readiness.mayAct() && !all.isEmpty()
 				&& all.get(Math.floorMod(turn, all.size())).equals(this.context.node());
 	}

@@ -41,6 +41,8 @@ public final class MessageTable {
 
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
 
+	private static final double JITTER = 0.2;
+
 	private static final int MAX_ERROR_LENGTH = 4000;
 
 	private final DurableMessageSerializer serializer;
@@ -87,7 +89,16 @@ public final class MessageTable {
 	}
 
 	Instant now() {
-		return Instant.ofEpochMilli(this.context.scheduler().currentTimeMillis());
+		return Instant.ofEpochMilli(this.context.scheduler().sharedTimeMillis());
+	}
+
+	/**
+	 * Shorten the backoff of a message by a random amount, so that messages which have
+	 * failed together are not retried together.
+	 */
+	Duration withJitter(Duration backoff) {
+		return this.context.scheduler().isManual() ? backoff
+				: backoff.minusMillis((long) (backoff.toMillis() * JITTER * this.context.random().nextDouble()));
 	}
 
 	public @Nullable MessageTransaction transaction() {

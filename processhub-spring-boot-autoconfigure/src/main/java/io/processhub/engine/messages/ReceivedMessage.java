@@ -237,7 +237,8 @@ public final class ReceivedMessage implements DurableMessage {
 	@Nullable Duration delayAfter(Throwable error) {
 		RedeliveryPolicy policy = (error instanceof UnrecordedResultException) ? RedeliveryPolicy.DEFAULT
 				: this.method.redelivery();
-		return policy.delayAfter(attempt(), error, this.messages.table().policy());
+		Duration backoff = policy.delayAfter(attempt(), error, this.messages.table().policy());
+		return (backoff != null) ? this.messages.table().withJitter(backoff) : null;
 	}
 
 	boolean isTerminal(Throwable error) {

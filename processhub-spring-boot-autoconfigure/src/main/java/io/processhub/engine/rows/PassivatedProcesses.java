@@ -268,7 +268,7 @@ public final class PassivatedProcesses {
 	}
 
 	private Instant now() {
-		return Instant.ofEpochMilli(this.context.scheduler().currentTimeMillis());
+		return Instant.ofEpochMilli(this.context.scheduler().sharedTimeMillis());
 	}
 
 	private Instant retryTime() {

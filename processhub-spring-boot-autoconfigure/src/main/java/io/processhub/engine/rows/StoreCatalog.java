@@ -159,7 +159,7 @@ public final class StoreCatalog {
 	}
 
 	private RequestSummary summarize(OpenRequest request) {
-		long age = Math.max(0, this.context.scheduler().currentTimeMillis() - request.sentAt().toEpochMilli());
+		long age = Math.max(0, this.context.scheduler().sharedTimeMillis() - request.sentAt().toEpochMilli());
 		return new RequestSummary(request.id(), request.name(), request.recipient(), request.sentAt(),
 				Duration.ofMillis(age), request.failureReported());
 	}

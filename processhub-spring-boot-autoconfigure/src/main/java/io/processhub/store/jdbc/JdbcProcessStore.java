@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -365,6 +366,11 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 			throw new UnsupportedOperationException(this.noMessages);
 		}
 		return this.messages;
+	}
+
+	@Override
+	public InstantSource clock() {
+		return () -> this.transaction.read(() -> CurrentTimeSql.query(this.jdbc));
 	}
 
 }
