@@ -327,7 +327,8 @@ final class HubParts {
 		this.ports = ports;
 		this.hooks = hooks;
 		this.context = new HubContext(settings.hubId(), localNode, types, settings.deadlockRecoveryTimeout(),
-				HubEngineStore.scheduler(ports.store(), ports.scheduler(), settings.hubId()), ports.background(), ports.random());
+				HubEngineStore.scheduler(ports.store(), ports.scheduler(), settings.hubId()), ports.background(),
+				ports.random());
 		NodeReadiness readiness = new HubReadiness();
 		HubListener listener = new HubListener(this, verifier);
 		this.trigger = new ReconcileTrigger(this.context, this::reconcile, this::lookForOrphans);
@@ -338,8 +339,8 @@ final class HubParts {
 		this.directory = new DirectoryClient(ports.directory(), this.registry, ports.membership());
 		this.requests = new Requests(this.context, ports.membership(), ports.messaging(), ports.broadcast());
 		this.supervisor = new ProcessSupervisor(settings.hubId(), localNode, settings.supervisor(), codec,
-				this.context.scheduler(), ports.workers(), ports.loopThreads(), ports.random(), this::reference, listener,
-				ports.observations(), ports.propagation(), ports.memory());
+				this.context.scheduler(), ports.workers(), ports.loopThreads(), ports.random(), this::reference,
+				listener, ports.observations(), ports.propagation(), ports.memory());
 		HubEnginePlacement placement = settings.placement();
 		NodeTraits traits = new NodeTraits((placement.zone() != null) ? placement.zone() : ports.membership().zone(),
 				placement.labels());

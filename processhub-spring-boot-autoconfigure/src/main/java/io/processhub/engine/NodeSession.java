@@ -200,7 +200,8 @@ final class NodeSession {
 
 	private CompletionStage<Boolean> readStoreClock() {
 		return (this.hub.context.scheduler() instanceof StoreTime time)
-				? this.startup.attempt("the time of the database", time.refresh().handleAsync((read, failure) -> true, this.hub.context.background()))
+				? this.startup.attempt("the time of the database",
+						time.refresh().handleAsync((read, failure) -> true, this.hub.context.background()))
 				: CompletableFuture.completedStage(true);
 	}
 

@@ -63,10 +63,10 @@ final class TaskTracker {
 				return scheduler.currentTimeMillis();
 			}
 
-	@Override
-	public boolean isManual() {
-		return scheduler.isManual();
-	}
+			@Override
+			public boolean isManual() {
+				return scheduler.isManual();
+			}
 
 			@Override
 			public @Nullable Instant next(String cron, ZoneId zone, Instant after) {

@@ -25,8 +25,7 @@ record DatabaseClock(String now) {
 	static @Nullable DatabaseClock of(DatabaseDriver database) {
 		return switch (database) {
 			case POSTGRESQL, H2 -> new DatabaseClock(CurrentTimeSql.POSTGRESQL);
-			case MARIADB, MYSQL ->
-				new DatabaseClock(CurrentTimeSql.MYSQL);
+			case MARIADB, MYSQL -> new DatabaseClock(CurrentTimeSql.MYSQL);
 			default -> null;
 		};
 	}

@@ -102,8 +102,8 @@ final class TaskCounter {
 	}
 
 	TaskBacklog finish(@Nullable TaskCounter previous, HubScheduler clock) {
-		Duration age = (this.waiting > 0)
-				? Duration.ofMillis(Math.max(0, clock.sharedTimeMillis() - this.oldestSentAt)) : null;
+		Duration age = (this.waiting > 0) ? Duration.ofMillis(Math.max(0, clock.sharedTimeMillis() - this.oldestSentAt))
+				: null;
 		return new TaskBacklog(this.name, TaskType.PREFIX + this.name, this.waiting, this.delayed, this.retrying,
 				this.dead, Set.copyOf(this.capped), age,
 				(this.threshold != null) ? compare(previous, this.threshold, clock.nanoTime()) : null);

@@ -69,14 +69,16 @@ public final class StoreTime implements HubScheduler {
 		// the monotonic clock has stood still
 		boolean valid = known != null && known.isPrecise() && now - known.at() < MAX_AGE_MILLIS
 				&& Math.abs(currentTimeMillis() - now - known.localOffset()) <= TOLERANCE_MILLIS;
-		return valid ? CompletableFuture.completedStage(null) : CompletableFuture.runAsync(this::measure, this.executor);
+		return valid ? CompletableFuture.completedStage(null)
+				: CompletableFuture.runAsync(this::measure, this.executor);
 	}
 
 	private void measure() {
 		long sent = monotonicMillis();
 		long time = this.store.millis();
 		long received = monotonicMillis();
-		Measurement next = new Measurement(received, time - received - TOLERANCE_MILLIS, time - sent + TOLERANCE_MILLIS, currentTimeMillis() - received);
+		Measurement next = new Measurement(received, time - received - TOLERANCE_MILLIS, time - sent + TOLERANCE_MILLIS,
+				currentTimeMillis() - received);
 		Measurement known = this.last;
 		if (known == null || next.isPrecise() || next.contradicts(known)) {
 			this.last = next;

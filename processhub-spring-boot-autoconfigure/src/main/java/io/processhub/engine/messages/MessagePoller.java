@@ -104,13 +104,12 @@ public final class MessagePoller {
 	}
 
 	private CompletionStage<?> pollUnlessIdle() {
-		return this.table.query((store, hub) -> store.isIdle(hub, this.table.now()))
-			.whenComplete((idle, failure) -> {
-				if (failure != null || !idle) {
-					this.quiet = false;
-					poll();
-				}
-			});
+		return this.table.query((store, hub) -> store.isIdle(hub, this.table.now())).whenComplete((idle, failure) -> {
+			if (failure != null || !idle) {
+				this.quiet = false;
+				poll();
+			}
+		});
 	}
 
 	private boolean hasTurn() {

@@ -39,7 +39,8 @@ final class DueMessages {
 		this.jdbc = jdbc;
 		this.access = access;
 		this.table = table;
-		this.idleCheck = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()), IS_IDLE.formatted(table, MessageRows.WAITING));
+		this.idleCheck = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()),
+				IS_IDLE.formatted(table, MessageRows.WAITING));
 	}
 
 	/**
@@ -47,7 +48,8 @@ final class DueMessages {
 	 */
 	boolean isIdle(String hub, Instant now) {
 		AtomicBoolean idle = new AtomicBoolean();
-		this.idleCheck.query(new ArrayParameters().value(now.toEpochMilli()).value(hub).value(hub), (row) -> idle.set(row.getBoolean(1)));
+		this.idleCheck.query(new ArrayParameters().value(now.toEpochMilli()).value(hub).value(hub),
+				(row) -> idle.set(row.getBoolean(1)));
 		return idle.get();
 	}
 

@@ -165,7 +165,11 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public boolean isIdle(String hub, Instant now) {
-		return this.transaction.isPostgresql() && this.transaction.read(() -> this.due.isIdle(hub, now));
+		AtomicBoolean idle = new AtomicBoolean();
+		if (this.transaction.isPostgresql()) {
+			this.transaction.executeSingle(() -> idle.set(this.due.isIdle(hub, now)));
+		}
+		return idle.get();
 	}
 
 	@Override

@@ -160,8 +160,9 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	@Override
 	public List<TakeResult> take(String hub, List<TakeRequest> requests) {
 		List<TakeRequest> sorted = requests.stream().sorted(Comparator.comparing(TakeRequest::id)).toList();
-		Map<String, TakeResult> results = this.takes.tryTake(hub, sorted).orElseGet(() -> this.transaction.change(hub, sorted.stream().map(TakeRequest::id),
-				() -> this.taken.take(hub, sorted)));
+		Map<String, TakeResult> results = this.takes.tryTake(hub, sorted)
+			.orElseGet(() -> this.transaction.change(hub, sorted.stream().map(TakeRequest::id),
+					() -> this.taken.take(hub, sorted)));
 		return requests.stream().map((request) -> Objects.requireNonNull(results.get(request.id()))).toList();
 	}
 

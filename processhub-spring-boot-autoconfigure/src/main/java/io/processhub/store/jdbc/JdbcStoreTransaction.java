@@ -111,7 +111,8 @@ final class JdbcStoreTransaction implements StoreTransaction {
 	@Override
 	public boolean save(String hub, StateSave save) {
 		if (TransactionWatch.of(this.bound, this.markers)
-			.writeWithCheck((expressions) -> this.joined.isSerializable(this.jdbc) ? null : this.states.saveReturning(this.jdbc, hub, save, expressions))) {
+			.writeWithCheck((expressions) -> this.joined.isSerializable(this.jdbc) ? null
+					: this.states.saveReturning(this.jdbc, hub, save, expressions))) {
 			this.states.acknowledged().addIfCommitted(hub, save, end());
 			return true;
 		}

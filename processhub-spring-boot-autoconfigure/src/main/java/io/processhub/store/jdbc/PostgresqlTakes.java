@@ -80,8 +80,9 @@ final class PostgresqlTakes {
 		}
 		ArrayParameters parameters = parameters(hub, requests);
 		Map<String, TakeResult> results = new HashMap<>();
-		this.transaction.executeSingle(() -> this.take.query(parameters, (row) -> results.put(row.getString(1),
-				new TakeResult(row.getLong(2), false, new StoredState(row.getInt(3), row.getBytes(4), row.getBytes(5)), row.getBoolean(6)))));
+		this.transaction.executeSingle(
+				() -> this.take.query(parameters, (row) -> results.put(row.getString(1), new TakeResult(row.getLong(2),
+						false, new StoredState(row.getInt(3), row.getBytes(4), row.getBytes(5)), row.getBoolean(6)))));
 		return results.isEmpty() ? Optional.empty() : Optional.of(results);
 	}
 
@@ -98,7 +99,11 @@ final class PostgresqlTakes {
 			.texts(requests, (request) -> request.cause().name())
 			.numbers(ids, (id) -> saves.containsKey(id) ? saves.get(id).epoch() : null)
 			.numbers(ids, (id) -> saves.containsKey(id) ? saves.get(id).revision() : null)
-			.value(hub).value(now).value(hub).value(now).value(hub);
+			.value(hub)
+			.value(now)
+			.value(hub)
+			.value(now)
+			.value(hub);
 	}
 
 }

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * {@link TransactionProbe} for PostgreSQL, at the cost of at most one statement per commit. After
- * a failed statement, PostgreSQL rejects all others and answers {@code COMMIT} with a
- * rollback, which its driver does not report. The probe therefore runs a query before the
- * commit, which fails in such a transaction. That query reads the transaction id, so that
- * the outcome can be looked up if the commit fails. The query also
- * {@linkplain #limitIdleTime() limits the idle time}, because the state of a process is
- * written next. A statement that fails after the query is detected from the transaction
- * status that the server sends to the driver with each response.
+ * {@link TransactionProbe} for PostgreSQL, at the cost of at most one statement per
+ * commit. After a failed statement, PostgreSQL rejects all others and answers
+ * {@code COMMIT} with a rollback, which its driver does not report. The probe therefore
+ * runs a query before the commit, which fails in such a transaction. That query reads the
+ * transaction id, so that the outcome can be looked up if the commit fails. The query
+ * also {@linkplain #limitIdleTime() limits the idle time}, because the state of a process
+ * is written next. A statement that fails after the query is detected from the
+ * transaction status that the server sends to the driver with each response.
  * <p>
  * If that status shows no failure and the store has not locked a row yet, the query is
  * postponed, so that the update of the state can return its result.
@@ -66,7 +66,7 @@ final class PostgresqlTransactionProbe implements TransactionProbe {
 
 	@Override
 	public void beforeCompletion() throws SQLException {
-		this.postponed = !this.written && isKnownToBeOpen();
+		this.postponed = !this.written && (hasStatus("OPEN") || hasStatus("IDLE"));
 		if (!this.postponed) {
 			check();
 		}
@@ -97,14 +97,14 @@ final class PostgresqlTransactionProbe implements TransactionProbe {
 
 	@Override
 	public void verify() throws SQLException {
-		if (this.transactionId == null || !isKnownToBeOpen()) {
+		if (this.transactionId == null || !hasStatus("OPEN")) {
 			check();
 		}
 	}
 
-	private boolean isKnownToBeOpen() throws SQLException {
+	private boolean hasStatus(String status) throws SQLException {
 		return TRANSACTION_STATE != null && this.connection.isWrapperFor(TRANSACTION_STATE.getDeclaringClass())
-				&& "OPEN".equals(String.valueOf(ReflectionUtils.invokeMethod(TRANSACTION_STATE,
+				&& status.equals(String.valueOf(ReflectionUtils.invokeMethod(TRANSACTION_STATE,
 						this.connection.unwrap(TRANSACTION_STATE.getDeclaringClass()))));
 	}
 

@@ -158,8 +158,10 @@ final class StateRows {
 	private int[] write(JdbcTemplate jdbc, String hub, List<StateSave> saves, ToLongFunction<StateSave> lowest,
 			ToLongFunction<StateSave> highest) {
 		long now = this.clock.millis();
-		return jdbc.batchUpdate(updateStatement(), saves.stream()
-			.map((save) -> arguments(hub, save, now, lowest.applyAsLong(save), highest.applyAsLong(save))).toList());
+		return jdbc.batchUpdate(updateStatement(),
+				saves.stream()
+					.map((save) -> arguments(hub, save, now, lowest.applyAsLong(save), highest.applyAsLong(save)))
+					.toList());
 	}
 
 	/**
@@ -168,8 +170,9 @@ final class StateRows {
 	 * the expected epoch and revision
 	 */
 	@Nullable String saveReturning(JdbcTemplate jdbc, String hub, StateSave save, String expressions) {
-		return DataAccessUtils.singleResult(jdbc.query(updateStatement() + " RETURNING " + expressions, (row, number) -> row.getString(1),
-				arguments(hub, save, this.clock.millis(), this.acknowledged.lowestRevision(hub, save), save.revision())));
+		return DataAccessUtils.singleResult(jdbc.query(updateStatement() + " RETURNING " + expressions,
+				(row, number) -> row.getString(1), arguments(hub, save, this.clock.millis(),
+						this.acknowledged.lowestRevision(hub, save), save.revision())));
 	}
 
 	private String updateStatement() {
@@ -179,7 +182,8 @@ final class StateRows {
 	}
 
 	private static @Nullable Object[] arguments(String hub, StateSave save, long now, long lowest, long highest) {
-		return new @Nullable Object[] { save.state().version(), save.state().state(), save.state().calls(), save.revision(), now, save.id(), hub, save.epoch(), lowest, highest };
+		return new @Nullable Object[] { save.state().version(), save.state().state(), save.state().calls(),
+				save.revision(), now, save.id(), hub, save.epoch(), lowest, highest };
 	}
 
 	/**

@@ -40,7 +40,8 @@ final class ToastCompression {
 		}
 		String known = this.setting;
 		if (known == null) {
-			try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(APPLICABLE)) {
+			try (Statement statement = connection.createStatement();
+					ResultSet row = statement.executeQuery(APPLICABLE)) {
 				known = row.next() ? ", SET_CONFIG('default_toast_compression', 'lz4', TRUE)" : "";
 			}
 			this.setting = known;

@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -84,6 +85,13 @@ abstract class JdbcStoreContract extends MessageStoreContract {
 		});
 		assertThatExceptionOfType(DataAccessException.class).as("there is one")
 			.isThrownBy(() -> jdbc.execute("CREATE INDEX ph_PROCESS_WAKE ON shop.ph_PROCESS (HUB_ID)"));
+	}
+
+	@Test
+	void clockOfTheDatabaseIsInUtc() {
+		Instant start = Instant.now();
+		assertThat(Objects.requireNonNull(store().clock()).instant()).isBetween(start.minusSeconds(1),
+				Instant.now().plusSeconds(1));
 	}
 
 	@Test

@@ -37,17 +37,20 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 import io.processhub.store.EntryLockedException;
+import io.processhub.store.EntryRefusedException;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.RemoveRequest;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
+import io.processhub.store.TakeResult;
 import io.processhub.testing.DatabaseServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -115,6 +118,29 @@ class PostgresqlBatchesTests {
 		this.store.messages()
 			.save(HUB, List.of(commit("a", 1, new HandledMessage(cancelled, null), message("timeout"))));
 		assertThat(waiting()).singleElement().satisfies((message) -> assertThat(message.id()).isGreaterThan(cancelled));
+	}
+
+	@Test
+	void failedTakeCreatesNoRow() {
+		this.store.remove(HUB, List.of(new RemoveRequest("a", 1, 0, 0)));
+		this.jdbc.execute("ALTER TABLE PROCESSHUB_PROCESS ADD CHECK (PROCESS_ID <> 'a') NOT VALID");
+		List<TakeRequest> requests = Stream.of("a", "new")
+			.map((id) -> new TakeRequest(id, 1, 2, 2, "node", new byte[0], TakeCause.STARTED))
+			.toList();
+		assertThatExceptionOfType(EntryRefusedException.class).isThrownBy(() -> this.store.take(HUB, requests));
+		assertThat(this.store.take(HUB, requests.subList(1, 2))).singleElement().matches(TakeResult::created);
+	}
+
+	@Test
+	void storeIsIdleUnlessAMessageIsDueOrWaiting() {
+		MessageStore messages = this.store.messages();
+		Instant due = Instant.ofEpochSecond(1);
+		messages.add(HUB, List.of(new NewMessage("a", null, "Text", new byte[1], Instant.EPOCH, due)));
+		assertThat(messages.isIdle(HUB, Instant.EPOCH)).isTrue();
+		assertThat(messages.isIdle(HUB, due)).isFalse();
+		messages.release(HUB, due, 10);
+		assertThat(messages.isIdle(HUB, due)).isFalse();
+		assertThat(messages.isIdle("other", due)).isTrue();
 	}
 
 	@Test
@@ -196,6 +222,8 @@ class PostgresqlBatchesTests {
 			.save(HUB,
 					List.of(commit("a", 2L * round + 1, handled.get(0)), commit("b", 2L * round + 1, handled.get(1))));
 		this.store.messages().remove(HUB, handled);
+		this.store.take(HUB, List.of(new TakeRequest("c", 1, 1, round, "node", new byte[0], TakeCause.STARTED)));
+		this.store.messages().isIdle(HUB, Instant.EPOCH);
 		waiting();
 	}
 

@@ -11,10 +11,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,8 @@ public final class DatabaseRelay implements AutoCloseable {
 	private final int targetPort;
 
 	private final String url;
+
+	private volatile @Nullable List<String> recorded;
 
 	private final Set<Link> links = ConcurrentHashMap.newKeySet();
 
@@ -88,6 +92,18 @@ public final class DatabaseRelay implements AutoCloseable {
 	 */
 	public static boolean isCommit(String request) {
 		return request.toUpperCase(Locale.ROOT).matches("(?s).*COMMIT(?<!AUTOCOMMIT)\\b.*");
+	}
+
+	/**
+	 * Run an action, and return the beginning of each request that the server has
+	 * received meanwhile.
+	 */
+	public List<String> requestsDuring(Runnable action) {
+		List<String> requests = new CopyOnWriteArrayList<>();
+		this.recorded = requests;
+		action.run();
+		this.recorded = null;
+		return requests;
 	}
 
 	private void accept() throws IOException {
@@ -186,6 +202,10 @@ public final class DatabaseRelay implements AutoCloseable {
 		synchronized boolean onRequest(String data) {
 			boolean begins = this.replied && data.length() > PING_LENGTH;
 			this.replied = false;
+			List<String> recorded = DatabaseRelay.this.recorded;
+			if (begins && recorded != null) {
+				recorded.add(data);
+			}
 			Cut cut = this.cut;
 			if (data.contains(MARKER)) {
 				this.cut = DatabaseRelay.this.nextCut;

@@ -1,0 +1,164 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.durable;
+
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.util.StringUtils;
+
+import io.processhub.ProcessHubOperations;
+import io.processhub.annotation.Durability;
+import io.processhub.annotation.HubProcess;
+import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
+import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.directory.Slots;
+import io.processhub.process.ProcessContext;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.jdbc.JdbcProcessStore;
+import io.processhub.test.ManualTime;
+import io.processhub.test.ProcessHubTestAutoConfiguration;
+import io.processhub.test.ProcessHubTester;
+import io.processhub.testing.transaction.DatabaseCluster;
+import io.processhub.testing.transaction.DatabaseRelay;
+import io.processhub.testing.transaction.TransactionConfiguration;
+import io.processhub.testing.transaction.TransactionSetup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Counts the requests that a node sends to PostgreSQL. The time is manual, so that no
+ * poll runs during a call.
+ */
+@Tag("database")
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+class CallCostTests {
+
+	/**
+	 * The {@code Execute} message of the wire protocol, which runs one statement.
+	 */
+	private static final String EXECUTE = "E\0\0\0\t\0";
+
+	private DatabaseCluster cluster;
+
+	@BeforeAll
+	void start() throws IOException {
+		this.cluster = new DatabaseCluster(TransactionSetup.POSTGRESQL_JDBC, 1,
+				(node) -> node.register(Application.class));
+		journal("resident-0").book("first use");
+	}
+
+	@AfterAll
+	void stop() throws IOException {
+		if (this.cluster != null) {
+			this.cluster.close();
+		}
+	}
+
+	@Test
+	void firstCallTakesTwoRoundTrips() {
+		// The first process of each directory slot also loads the highest epoch
+		String id = IntStream.iterate(10, (i) -> i + 1)
+			.mapToObj((i) -> "resident-" + i)
+			.filter((each) -> Slots.of(each) == Slots.of("resident-0"))
+			.findFirst()
+			.orElseThrow();
+		assertThat(requests(() -> journal(id).note("a"))).hasSize(2);
+	}
+
+	@Test
+	void callToAPassivatedProcessAlsoReadsItsSpec() {
+		journal("stored-1").note("a");
+		this.cluster.bean(ManualTime.class).advance(Duration.ofMinutes(2));
+		assertThat(requests(() -> journal("stored-1").note("b"))).hasSize(3);
+		assertThat(journal("stored-1").entries()).containsExactly("a", "b");
+	}
+
+	@Test
+	void transactionalCallAddsOneRoundTripToItsCommit() {
+		assertThat(requests(() -> journal("resident-0").book("a"))).hasSize(2).last().matches(DatabaseRelay::isCommit);
+	}
+
+	@Test
+	void idleNodeRunsAtMostFiveStatementsASecond() {
+		List<String> requests = requests(() -> IntStream.range(0, 60)
+			.forEach((second) -> this.cluster.bean(ManualTime.class).advance(Duration.ofSeconds(1))));
+		assertThat(StringUtils.countOccurrencesOf(String.join("", requests), EXECUTE)).isBetween(60, 5 * 60);
+	}
+
+	@Test
+	void largeStateIsCompressedWithLz4() {
+		journal("resident-2").note("line".repeat(10_000));
+		assertThat(this.cluster.database()
+			.jdbc()
+			.queryForObject(
+					"SELECT PG_COLUMN_COMPRESSION(STATE) FROM PROCESSHUB_PROCESS WHERE PROCESS_ID = 'resident-2'",
+					String.class))
+			.isEqualTo("lz4");
+	}
+
+	/**
+	 * Return the requests of an action, without those with which a pool opens or
+	 * validates a connection.
+	 */
+	private List<String> requests(Runnable action) {
+		ProcessHubTester tester = this.cluster.bean(ProcessHubTester.class);
+		tester.awaitQuiet();
+		return this.cluster.relay().requestsDuring(() -> {
+			action.run();
+			tester.awaitQuiet();
+		}).stream().filter((request) -> request.matches("(?s).*(PROCESSHUB_|SET LOCAL|SET_CONFIG|COMMIT).*")).toList();
+	}
+
+	private Journal journal(String id) {
+		return this.cluster.bean(ProcessHubOperations.class).client(Journal.class, id);
+	}
+
+	@HubProcess(value = "resident", onDemand = "resident-*", durable = Durability.STORE)
+	static class Resident extends Journal.Base {
+
+		Resident(Journal.Script script, ProcessContext context) {
+			super(script, context);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration({ ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class,
+			ProcessHubTestAutoConfiguration.class })
+	@Import({ TransactionConfiguration.class, Journal.Script.class, Journal.Stored.class, Resident.class })
+	static class Application {
+
+		@Bean
+		ProcessStore store(DataSource database) {
+			new ResourceDatabasePopulator(new ClassPathResource("schema-postgresql.sql", JdbcProcessStore.class),
+					new ClassPathResource("messages-postgresql.sql", JdbcProcessStore.class))
+				.execute(database);
+			return new JdbcProcessStore(database, database, "PROCESSHUB_", Clock.systemUTC(), null);
+		}
+
+	}
+
+}
