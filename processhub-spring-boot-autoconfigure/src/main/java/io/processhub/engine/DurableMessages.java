@@ -21,6 +21,7 @@ import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.messages.MessageWriter;
 import io.processhub.engine.messages.ProcessEraser;
 import io.processhub.engine.messages.RequestSender;
+import io.processhub.engine.messages.WorkflowMessages;
 import io.processhub.engine.tasks.TaskDispatcher;
 
 /**
@@ -36,10 +37,10 @@ import io.processhub.engine.tasks.TaskDispatcher;
  * @param backlog lists, redrives and drops unhandled messages
  * @param groups counts unhandled messages by status and error
  */
-record DurableMessages(MessageTable table, DurableSender sender, MessageWriter writer, MessageReader reader,
-		MessageResults results, MessagePoller poller, MessageBacklog backlog, MessageGroups groups,
-		MessageNotifier notifier, RequestSender requests, TaskDispatcher tasks, UnhandledMessageCheck check,
-		ProcessEraser eraser, AbsentRecipients absent, MessageDeletions deletions) {
+record DurableMessages(MessageTable table, WorkflowMessages workflows, DurableSender sender, MessageWriter writer,
+		MessageReader reader, MessageResults results, MessagePoller poller, MessageBacklog backlog,
+		MessageGroups groups, MessageNotifier notifier, RequestSender requests, TaskDispatcher tasks,
+		UnhandledMessageCheck check, ProcessEraser eraser, AbsentRecipients absent, MessageDeletions deletions) {
 
 	void start() {
 		this.poller.start();

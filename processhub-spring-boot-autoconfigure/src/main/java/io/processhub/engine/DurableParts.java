@@ -12,6 +12,7 @@ import io.processhub.engine.events.Observer;
 import io.processhub.engine.lifecycle.BatchingProcessCreator;
 import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.messages.AbsentRecipients;
+import io.processhub.engine.messages.CommitReads;
 import io.processhub.engine.messages.DurableSender;
 import io.processhub.engine.messages.MessageDeletions;
 import io.processhub.engine.messages.MessageNotifier;
@@ -43,8 +44,7 @@ final class DurableParts {
 		HubContext context = hub.context;
 		HubEnginePorts ports = hub.ports;
 		MessageDeletions deletions = new MessageDeletions(context, table, hub.nodes, hub.requests);
-		WorkflowMessages messages = new WorkflowMessages(context, table, deletions,
-				(id) -> hub.messages().notifier().notifyRecipients(id));
+		WorkflowMessages messages = new WorkflowMessages(context, table, deletions, () -> hub.messages().notifier());
 		MessageWriter writer = new MessageWriter(context, table);
 		MessageResults results = new MessageResults(context, messages, writer, ports.monitor());
 		TaskDispatcher tasks = new TaskDispatcher(
@@ -56,10 +56,10 @@ final class DurableParts {
 		ProcessCreator creator = new BatchingProcessCreator(context, readiness, specs, hub.commands::startForMessages,
 				hub.sleeping);
 		MessageNotifier notifier = new MessageNotifier(context, hub.registry, hub.nodes, hub.requests, readiness,
-				creator, reader, absent, messages);
+				creator, reader, absent, messages, new CommitReads(hub.supervisor, reader));
 		DurableSender sender = new DurableSender(hub.calls, table, writer, notifier, specs, observer,
 				ports.propagation(), ports.scheduler(), hub.settings.callTimeout());
-		return new DurableMessages(table, sender, writer, reader, results,
+		return new DurableMessages(table, messages, sender, writer, reader, results,
 				new MessagePoller(context, hub.nodes, readiness, table, notifier),
 				new MessageBacklog(messages, notifier), new MessageGroups(context, table, notifier), notifier,
 				new RequestSender(context, sender, messages, notifier), tasks,

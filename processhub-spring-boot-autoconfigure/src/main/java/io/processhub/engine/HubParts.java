@@ -422,7 +422,8 @@ final class HubParts {
 
 		HubEngineDurability durability = settings.durability();
 		StoreStateWriter storeWriter = new StoreStateWriter(this.context, this.supervisor, this.store, rowFence,
-				ports.monitor(), durability.writers(), durability.batchSize());
+				(target, commits) -> messages().workflows().save(target, commits), ports.monitor(),
+				durability.writers(), durability.batchSize());
 		DirectoryStateWriter directoryWriter = new DirectoryStateWriter(this.context, this.directory, this.synchronizer,
 				this.nodes, readiness, fence, ports.monitor());
 		this.outageCopies = new FailoverStateWriter(this.context, this.registry, this.nodes, this.store, storeWriter,
@@ -572,9 +573,15 @@ final class HubParts {
 		}
 	}
 
-	void readMessages(List<String> ids) {
+	void onNotice(Frame frame) {
 		if (this.durable != null) {
-			this.durable.reader().read(ids);
+			this.durable.notifier().onNotice(frame.body());
+		}
+	}
+
+	private void readMessages(List<String> ids) {
+		if (this.durable != null) {
+			this.durable.reader().read(ids, ids);
 		}
 	}
 

@@ -208,7 +208,7 @@ final class MessageDispatcher implements MessageReceiver {
 				this.hub.moves.pinned(frame.body());
 				reply(member, frame, CompletableFuture.completedStage(emptyBody(null)));
 			}
-			case NOTICE -> this.hub.readMessages(frame.body().readAll(WireReader::readString));
+			case NOTICE -> this.hub.onNotice(frame);
 			case DELETED -> {
 				if (this.hub.durable != null) {
 					this.hub.durable.deletions().onDeleted(frame.body().readAll(WireReader::readLong));

@@ -57,6 +57,18 @@ public interface MessageStore {
 	List<Boolean> save(String hub, List<StateCommit> commits);
 
 	/**
+	 * {@linkplain #save(String, List) Save state}, and optionally read messages in the
+	 * same round trip.
+	 * @param hub the hub id
+	 * @param commits the commits
+	 * @param reader the reader, which the default implementation ignores
+	 * @return for each commit, whether it is now durable
+	 */
+	default List<Boolean> save(String hub, List<StateCommit> commits, CommitReader reader) {
+		return save(hub, commits);
+	}
+
+	/**
 	 * Read the oldest waiting messages of the given processes.
 	 * @param hub the hub id
 	 * @param processIds a small number of process ids

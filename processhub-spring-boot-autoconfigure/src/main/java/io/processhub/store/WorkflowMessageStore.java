@@ -6,7 +6,9 @@
 package io.processhub.store;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,6 +36,18 @@ public interface WorkflowMessageStore extends MessageStore {
 	List<Boolean> complete(String hub, List<CompletedMessage> messages);
 
 	/**
+	 * {@linkplain #complete(String, List) Complete messages}, and optionally read
+	 * messages in the same round trip.
+	 * @param hub the hub id
+	 * @param messages the messages
+	 * @param reader the reader, which the default implementation ignores
+	 * @return for each message, whether this call has completed it
+	 */
+	default List<Boolean> complete(String hub, List<CompletedMessage> messages, CommitReader reader) {
+		return complete(hub, messages);
+	}
+
+	/**
 	 * Atomically replace a waiting message with one that has failed permanently. Has no
 	 * effect if there is no such waiting message.
 	 * @param hub the hub id
@@ -54,6 +68,36 @@ public interface WorkflowMessageStore extends MessageStore {
 	 * @return the messages
 	 */
 	Slice<StoredMessage> readAfter(String hub, String processId, long after, int limit);
+
+	/**
+	 * Read the waiting messages of several processes. The default implementation reads
+	 * one process after the other.
+	 * @param hub the hub id
+	 * @param reads at most one read for each process
+	 * @return the messages of each process that has any. If the messages are large, all
+	 * slices but one may be empty and report more messages
+	 */
+	default Map<String, Slice<StoredMessage>> readAll(String hub, List<QueueRead> reads) {
+		Map<String, Slice<StoredMessage>> queues = new HashMap<>();
+		for (QueueRead read : reads) {
+			Slice<StoredMessage> queue = readAfter(hub, read.processId(), read.after(), read.limit());
+			if (queue.more() || !queue.items().isEmpty()) {
+				queues.put(read.processId(), queue);
+			}
+		}
+		return queues;
+	}
+
+	/**
+	 * Return an id up to which no further message can be added, because the transactions
+	 * that were assigned these ids have ended. Reads then skip the handled messages up to
+	 * this id, which a database retains while a backup holds a snapshot.
+	 * @param committedId the id of a message that has been committed recently
+	 * @return the id, or 0 if none is known, which is the default
+	 */
+	default long settledId(long committedId) {
+		return 0;
+	}
 
 	/**
 	 * Read a message that is waiting, delayed or failed.

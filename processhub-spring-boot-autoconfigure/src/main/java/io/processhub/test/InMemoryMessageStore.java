@@ -253,6 +253,12 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 		entries(hub).values().removeIf((entry) -> entry.status == null && processIds.contains(entry.processId()));
 	}
 
+	@Override
+	public long settledId(long committedId) {
+		// Ids are assigned by the commit
+		return committedId;
+	}
+
 	private Stream<Entry> due(String hub, Instant now) {
 		return entries(hub).values().stream().filter((entry) -> entry.dueAt != null && !entry.dueAt.isAfter(now));
 	}

@@ -27,6 +27,7 @@ import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.QueueRead;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StateCommit;
@@ -205,6 +206,34 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		workflows.forgetKeys(this.hub, List.of("a"));
 		add(keyed("k", "new"));
 		assertThat(texts(waiting("a"))).containsExactly("new");
+	}
+
+	@Test
+	void repeatedCompletionAddsNoSecondOutcome() {
+		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		add(keyed("k", "1"), message("a", "2"));
+		List<CompletedMessage> both = waiting("a").stream()
+			.map((each) -> new CompletedMessage(new HandledMessage(each.id(), (each.key() != null) ? NOW : null),
+					message("b", "reply " + each.key()), "a", 0))
+			.toList();
+		assertThat(workflows.complete("other-" + this.hub, both)).containsExactly(false, false);
+		assertThat(workflows.complete(this.hub, both)).containsExactly(true, true);
+		assertThat(workflows.complete(this.hub, both)).containsExactly(false, false);
+		assertThat(texts(waiting("b"))).containsExactly("reply k", "reply null");
+	}
+
+	@Test
+	void eachReadOfABatchHasItsOwnStartAndLimit() {
+		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		add(message("a", "1"), message("a", "2"), message("b", "3"), message("b", "4"));
+		List<QueueRead> reads = Stream
+			.concat(IntStream.range(0, 40).mapToObj((i) -> new QueueRead("empty" + i, 0, 1)),
+					Stream.of(new QueueRead("a", 0, 1), new QueueRead("b", waiting("b").get(0).id(), 5)))
+			.toList();
+		assertThat(workflows.readAll(this.hub, reads)).hasSize(2)
+			.extractingByKeys("a", "b")
+			.extracting((queue) -> texts(queue.items()), Slice::more)
+			.containsExactly(tuple(List.of("1"), true), tuple(List.of("4"), false));
 	}
 
 	@Test

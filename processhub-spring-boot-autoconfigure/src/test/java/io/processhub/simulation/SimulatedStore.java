@@ -21,9 +21,11 @@ import org.springframework.util.ReflectionUtils;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
+import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.MessageStore;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.QueueRead;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StateCommit;
@@ -198,8 +200,9 @@ class SimulatedStore extends InMemoryProcessStore {
 					return switch (method.getName()) {
 						case "transaction" -> null;
 						case "add" -> addMaybe(request);
-						case "save" -> maybeLate(() -> commit(listOf(StateCommit.class, arguments[1])));
-						case "complete" -> maybeLate(() -> complete(listOf(CompletedMessage.class, arguments[1])));
+						case "save" -> withReads(arguments, () -> commit(listOf(StateCommit.class, arguments[1])));
+						case "complete" ->
+							withReads(arguments, () -> complete(listOf(CompletedMessage.class, arguments[1])));
 						default -> maybe(request);
 					};
 				});
@@ -217,6 +220,17 @@ class SimulatedStore extends InMemoryProcessStore {
 
 	private static <T> List<T> listOf(Class<T> type, Object list) {
 		return ((List<?>) list).stream().map(type::cast).toList();
+	}
+
+	/**
+	 * Serve the reader of a commit, as the store for PostgreSQL does.
+	 */
+	private List<Boolean> withReads(Object[] arguments, Supplier<List<Boolean>> commit) {
+		CommitReader reader = (arguments.length > 2) ? (CommitReader) arguments[2] : CommitReader.NONE;
+		List<QueueRead> reads = reader.begin();
+		List<Boolean> results = maybeLate(commit);
+		reader.onRead(reliableMessages().readAll(HUB, reads));
+		return results;
 	}
 
 	private List<Boolean> maybeLate(Supplier<List<Boolean>> commit) {

@@ -220,7 +220,7 @@ public final class DurableSender {
 						(failure != null) ? FailureCode.unwrap(failure) : null);
 			}
 			if (message.dueAt() == null) {
-				this.notifier.onMessageSent(message.processId());
+				this.notifier.onMessageSent(message);
 			}
 			return null;
 		}));

@@ -35,7 +35,10 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
+import io.processhub.store.NewMessage;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.Backoff;
+import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
@@ -56,7 +59,7 @@ public final class MessageNotifier {
 
 	/**
 	 * The processes to notify, and whether each may have received the outcome of a
-	 * request.
+	 * request, or a message with an old id.
 	 */
 	private final Map<String, Boolean> pending = new LinkedHashMap<>();
 
@@ -84,13 +87,16 @@ public final class MessageNotifier {
 
 	private final MessageReader reader;
 
+	private final CommitReads commitReads;
+
 	private final AbsentRecipients absent;
 
 	private final WorkflowMessages messages;
 
 	public MessageNotifier(HubContext context, Registry registry, Nodes nodes, Requests requests,
 			NodeReadiness readiness, ProcessCreator creator, MessageReader reader, AbsentRecipients absent,
-			WorkflowMessages messages) {
+			WorkflowMessages messages, CommitReads commitReads) {
+		this.commitReads = commitReads;
 		this.absent = absent;
 		this.messages = messages;
 		this.context = context;
@@ -115,8 +121,20 @@ public final class MessageNotifier {
 	 * Notify the node of a process of a message that is not the outcome of a request, and
 	 * may therefore create the process.
 	 */
-	void onMessageSent(String processId) {
-		enqueue(processId, false);
+	void onMessageSent(NewMessage message) {
+		if (this.commitReads.needsNotification(message)) {
+			enqueue(message.processId(), false);
+		}
+	}
+
+	void onOutcomeSent(NewMessage outcome) {
+		if (this.commitReads.needsNotification(outcome)) {
+			enqueue(outcome.processId(), true);
+		}
+	}
+
+	CommitReads commitReads() {
+		return this.commitReads;
 	}
 
 	private void enqueue(String processId, boolean mayBeOutcome) {
@@ -163,20 +181,32 @@ public final class MessageNotifier {
 				starts.add(start(id, mayHaveOutcome.test(id)).toCompletableFuture());
 			}
 		}
-		byNode.forEach(this::notifyNode);
+		byNode.forEach((node, ids) -> notifyNode(node, ids, mayHaveOutcome));
 		return CompletableFuture.allOf(starts.toArray(CompletableFuture[]::new));
 	}
 
-	private void notifyNode(String node, List<String> ids) {
+	private void notifyNode(String node, List<String> ids, Predicate<String> mayHaveOldId) {
+		List<String> withOldIds = ids.stream()
+			.filter((id) -> TaskType.nameOf(id) != null && mayHaveOldId.test(id))
+			.toList();
 		Cluster cluster = this.nodes.cluster();
 		String member = cluster.member(node);
 		if (node.equals(this.context.node().id())) {
-			this.reader.read(ids);
+			this.reader.read(ids, withOldIds);
 		}
 		else if (member != null) {
 			this.requests.sendOneWay(member, MessageKind.NOTICE, 32 * ids.size(),
-					(writer) -> writer.writeAll(ids, WireWriter::writeString));
+					(writer) -> writer.writeAll(ids, WireWriter::writeString)
+						.writeAll(withOldIds, WireWriter::writeString));
 		}
+	}
+
+	/**
+	 * Handle the notification from another node.
+	 */
+	public void onNotice(WireReader body) {
+		List<String> ids = body.readAll(WireReader::readString);
+		this.reader.read(ids, (body.remaining() > 0) ? body.readAll(WireReader::readString) : ids);
 	}
 
 	private CompletionStage<?> start(String id, boolean mayHaveOutcome) {
@@ -201,7 +231,7 @@ public final class MessageNotifier {
 				}
 				boolean again = Boolean.TRUE.equals(starting.remove(id));
 				if (record != null) {
-					notifyNode(record.node(), List.of(id));
+					notifyNode(record.node(), List.of(id), (any) -> true);
 				}
 				else if (again) {
 					notifyRecipients(id);

@@ -33,11 +33,13 @@ import io.processhub.engine.support.NodeReadiness;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.registry.Registry;
 import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.QueueRead;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.CommitFaults;
 import io.processhub.supervisor.DurableDelivery;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.Recipient;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.Backoff;
 
 /**
@@ -124,8 +126,10 @@ public final class MessageReader {
 	/**
 	 * Schedule a read for each of the given processes that runs on this node.
 	 * @param processIds the processes that have waiting messages
+	 * @param withOldIds those whose messages may not have been sent just now
 	 */
-	public void read(Collection<String> processIds) {
+	public void read(Collection<String> processIds, Collection<String> withOldIds) {
+		this.messages.taskReader().floors().reset(withOldIds);
 		List<String> others = processIds.stream().filter(this.notifyTaskQueue.negate()).toList();
 		List<Batch> busy = new ArrayList<>();
 		synchronized (this) {
@@ -136,8 +140,7 @@ public final class MessageReader {
 					busy.add(batch);
 				}
 				else if (this.supervisor.contains(id)) {
-					ProcessRecord record = this.registry.get(id);
-					want((record != null) ? record.spec().type() : "", id);
+					want(typeOf(id), id);
 				}
 			}
 		}
@@ -158,6 +161,33 @@ public final class MessageReader {
 			batch.cancelIfGone();
 		}
 		return batch == null;
+	}
+
+	/**
+	 * Reserve the next read of a process for a commit that sends it a message.
+	 * @return {@code null} if the process has to wait for a read of its own
+	 */
+	@Nullable ReservedRead reserve(String id) {
+		return (TaskType.nameOf(id) != null)
+				? this.messages.taskReader().reserve(id, () -> this.notifyTaskQueue.test(id)) : reserveBatch(id);
+	}
+
+	private synchronized @Nullable ReservedRead reserveBatch(String id) {
+		String type = typeOf(id);
+		Recipient recipient = this.supervisor.recipient(id);
+		if (recipient == null || this.batches.containsKey(id) || this.wanted.getOrDefault(type, Set.of()).contains(id)
+				|| !this.budget.mayReadAhead(type) || !this.readiness.isRunning() || this.faults.isActive()) {
+			return null;
+		}
+		this.lastReadAt.put(type, this.context.now());
+		Batch batch = new Batch(id, type, recipient, true);
+		this.batches.put(id, batch);
+		return new ReservedRead(new QueueRead(id, 0, BATCH), (queue) -> deliver(batch, queue));
+	}
+
+	private String typeOf(String id) {
+		ProcessRecord record = this.registry.get(id);
+		return (record != null) ? record.spec().type() : "";
 	}
 
 	private void want(String type, String id) {
@@ -212,7 +242,7 @@ public final class MessageReader {
 				next.add(batch);
 			}
 			else if (this.paused.add(id) && this.paused.size() == 1) {
-				this.context.retryLater(BACKOFF, () -> read(takePaused()));
+				this.context.retryLater(BACKOFF, () -> read(takePaused(), List.of()));
 			}
 		}
 		if (!waiting.isEmpty()) {

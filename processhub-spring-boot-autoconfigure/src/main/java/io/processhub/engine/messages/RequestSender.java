@@ -96,7 +96,7 @@ public final class RequestSender {
 		}
 		return requester.include(message).thenAccept((committed) -> {
 			if (committed) {
-				this.notifier.onMessageSent(message.processId());
+				this.notifier.onMessageSent(message);
 			}
 		});
 	}

@@ -9,7 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -27,6 +28,7 @@ import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.NewMessage;
+import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
@@ -50,16 +52,19 @@ public final class WorkflowMessages {
 
 	private final HubContext context;
 
+	private final TaskReader taskReader;
+
 	private final MessageTable table;
 
 	private final MessageDeletions deletions;
 
-	private final Consumer<String> notifier;
+	private final Supplier<MessageNotifier> notifier;
 
 	public WorkflowMessages(HubContext context, MessageTable table, MessageDeletions deletions,
-			Consumer<String> notifier) {
+			Supplier<MessageNotifier> notifier) {
 		this.context = context;
 		this.table = table;
+		this.taskReader = new TaskReader(context, table);
 		this.deletions = deletions;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 		this.notifier = notifier;
@@ -72,6 +77,10 @@ public final class WorkflowMessages {
 
 	public MessageTable table() {
 		return this.table;
+	}
+
+	public TaskReader taskReader() {
+		return this.taskReader;
 	}
 
 	NewMessage create(MessageDocument document) {
@@ -99,7 +108,7 @@ public final class WorkflowMessages {
 
 	public void onCommitted(@Nullable NewMessage message) {
 		if (message != null && message.dueAt() == null) {
-			this.notifier.accept(message.processId());
+			this.notifier.get().onOutcomeSent(message);
 		}
 	}
 
@@ -193,9 +202,22 @@ public final class WorkflowMessages {
 	 * Blocks.
 	 */
 	List<Boolean> replace(String hub, List<CompletedMessage> messages) {
-		List<Boolean> replaced = this.table.workflows().complete(hub, messages);
+		List<Boolean> replaced = this.notifier.get()
+			.commitReads()
+			.commit(messages.stream().flatMap((each) -> Stream.ofNullable(each.outcome())),
+					(reader) -> this.table.workflows().complete(hub, messages, reader));
 		messages.forEach((message) -> onCommitted(message.outcome()));
 		return replaced;
+	}
+
+	/**
+	 * Commit state together with its message changes. Blocks.
+	 */
+	public List<Boolean> save(MessageStore store, List<StateCommit> commits) {
+		return this.notifier.get()
+			.commitReads()
+			.commit(commits.stream().flatMap((commit) -> commit.changes().stream()).map(StateCommit.Change::change),
+					(reader) -> store.save(this.context.hubId(), commits, reader));
 	}
 
 }

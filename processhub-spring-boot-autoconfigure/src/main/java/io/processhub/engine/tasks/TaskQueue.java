@@ -7,15 +7,12 @@ package io.processhub.engine.tasks;
 
 import java.time.Duration;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.messages.ReceivedMessage;
-import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.DurableDelivery;
 import io.processhub.supervisor.ProcessHold;
@@ -161,11 +158,9 @@ final class TaskQueue {
 		}
 		this.owner.reads.acquire();
 		TaskBuffer.Read read = this.buffer.beginRead(wanted, now());
-		MessageTable table = this.environment.messages().table();
-		// A failed read is not retried here, because the MessagePoller repeats the
-		// notification
-		table.query((store, hub) -> table.workflows().readAfter(hub, this.id, read.after(), read.limit()))
-			.exceptionally((failure) -> new Slice<>(List.of(), false))
+		this.environment.messages()
+			.taskReader()
+			.read(this.id, read.after(), read.limit())
 			.thenAcceptAsync((tasks) -> update(() -> {
 				this.buffer.endRead(read, tasks, now());
 				this.owner.reads.release();

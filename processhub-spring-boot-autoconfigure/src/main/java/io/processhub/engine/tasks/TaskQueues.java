@@ -21,7 +21,7 @@ import io.processhub.supervisor.definition.TaskType;
  */
 final class TaskQueues {
 
-	private static final int MAX_READS = 2;
+	private static final int MAX_READS = 256;
 
 	private static final long MAX_PREFETCHED_BYTES = 4 << 20;
 

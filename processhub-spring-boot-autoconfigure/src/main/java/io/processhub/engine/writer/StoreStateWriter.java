@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -33,6 +34,7 @@ import io.processhub.observation.HubMonitor;
 import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
+import io.processhub.store.MessageStore;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
@@ -71,6 +73,8 @@ public final class StoreStateWriter implements StateWriter {
 
 	private final StoreAccess store;
 
+	private final BiFunction<MessageStore, List<StateCommit>, List<Boolean>> saveWithMessages;
+
 	private final Fence fence;
 
 	private final RowConfirmer confirmer;
@@ -97,7 +101,9 @@ public final class StoreStateWriter implements StateWriter {
 	private int failures;
 
 	public StoreStateWriter(HubContext context, ProcessSupervisor supervisor, StoreAccess store, Fence fence,
-			HubMonitor monitor, int writers, int batchSize) {
+			BiFunction<MessageStore, List<StateCommit>, List<Boolean>> saveWithMessages, HubMonitor monitor,
+			int writers, int batchSize) {
+		this.saveWithMessages = saveWithMessages;
 		this.maxWriters = writers;
 		this.maxBatch = batchSize;
 		this.batch = batchSize;
@@ -248,7 +254,7 @@ public final class StoreStateWriter implements StateWriter {
 		String hub = this.context.hubId();
 		List<StateSave> states = commits.stream().map(StateCommit::save).toList();
 		List<Boolean> saved = commits.stream().allMatch((commit) -> commit.changes().isEmpty())
-				? store.save(hub, states) : store.messages().save(hub, commits);
+				? store.save(hub, states) : this.saveWithMessages.apply(store.messages(), commits);
 		states.forEach(this.store.commits()::end);
 		return IntStream.range(0, sent.size()).mapToObj((i) -> new Outcome(sent.get(i), saved.get(i))).toList();
 	}

@@ -60,6 +60,13 @@ final class ArrayParameters {
 		return false;
 	}
 
+	ArrayParameters followedBy(ArrayParameters others) {
+		ArrayParameters all = new ArrayParameters();
+		all.values.addAll(this.values);
+		all.values.addAll(others.values);
+		return all;
+	}
+
 	void bind(PreparedStatement statement) throws SQLException {
 		for (int i = 0; i < this.values.size(); i++) {
 			if (this.values.get(i) instanceof Column column) {

@@ -24,12 +24,14 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
+import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
+import io.processhub.store.QueueRead;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.UncertainCommitException;
@@ -46,6 +48,10 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	 * index on {@code PHASE} instead of the primary key.
 	 */
 	private static final String AND_PHASE = " AND PHASE + 0 ";
+
+	private static final int MAX_LARGE_PER_READ = 4;
+
+	private final SettledIds settled;
 
 	private final MessageQueues queues;
 
@@ -86,6 +92,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 		this.access = new IndexedAccess(transaction);
 		this.due = new DueMessages(jdbc, this.access, table);
 		this.locks = transaction.locks();
+		this.settled = new SettledIds(jdbc, table);
 	}
 
 	@Override
@@ -120,7 +127,12 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public List<Boolean> save(String hub, List<StateCommit> commits) {
-		return this.batches.save(hub, commits, (skipped) -> this.access.change(() -> {
+		return save(hub, commits, CommitReader.NONE);
+	}
+
+	@Override
+	public List<Boolean> save(String hub, List<StateCommit> commits, CommitReader reader) {
+		return this.batches.save(hub, commits, reader, (skipped) -> this.access.change(() -> {
 			this.locks.checkProcesses(hub, skipped.stream().map((commit) -> commit.save().id()));
 			this.locks.checkChanges(hub,
 					() -> skipped.stream()
@@ -132,7 +144,18 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
-		return this.transaction.read(() -> this.queues.read(hub, processIds, 0, limit));
+		List<QueueRead> reads = processIds.stream().map((id) -> new QueueRead(id, 0, limit)).toList();
+		return this.transaction.read(() -> this.queues.read(hub, reads, reads.size()));
+	}
+
+	@Override
+	public Map<String, Slice<StoredMessage>> readAll(String hub, List<QueueRead> reads) {
+		return this.transaction.read(() -> this.queues.read(hub, reads, MAX_LARGE_PER_READ));
+	}
+
+	@Override
+	public long settledId(long committedId) {
+		return this.transaction.isPostgresql() ? this.transaction.read(() -> this.settled.advance(committedId)) : 0;
 	}
 
 	@Override
@@ -209,12 +232,17 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public List<Boolean> complete(String hub, List<CompletedMessage> messages) {
-		return this.access.change(() -> {
+		return complete(hub, messages, CommitReader.NONE);
+	}
+
+	@Override
+	public List<Boolean> complete(String hub, List<CompletedMessage> messages, CommitReader reader) {
+		return this.batches.complete(hub, messages, reader, () -> this.access.change(() -> {
 			this.locks.checkProcesses(hub,
 					messages.stream().filter((each) -> each.epoch() != 0).map(CompletedMessage::processId));
 			this.locks.checkMessages(hub, messages.stream().map((each) -> each.message().id()));
 			return this.rows.complete(this.jdbc, hub, messages);
-		});
+		}));
 	}
 
 	@Override
@@ -227,8 +255,8 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public Slice<StoredMessage> readAfter(String hub, String processId, long after, int limit) {
-		return this.transaction.read(() -> this.queues.read(hub, List.of(processId), after, limit))
-			.getOrDefault(processId, new Slice<>(List.of(), false));
+		return readAll(hub, List.of(new QueueRead(processId, after, limit))).getOrDefault(processId,
+				new Slice<>(List.of(), false));
 	}
 
 	@Override
@@ -263,6 +291,11 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 			this.locks.checkKeys(hub, Stream.of(key));
 			return this.rows.cancel(this.jdbc, hub, key);
 		});
+	}
+
+	@Override
+	public boolean cancelsTimeouts() {
+		return true;
 	}
 
 	@Override

@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
-
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
+import io.processhub.store.CommitReader;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.MessageStore;
 import io.processhub.store.ProcessStore;
@@ -169,7 +169,7 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	@Override
 	public List<Boolean> save(String hub, List<StateSave> saves) {
 		return this.batches.save(hub, saves.stream().map((save) -> new StateCommit(save, List.of())).toList(),
-				(skipped) -> saveRowByRow(hub, skipped.stream().map(StateCommit::save).toList()));
+				CommitReader.NONE, (skipped) -> saveRowByRow(hub, skipped.stream().map(StateCommit::save).toList()));
 	}
 
 	private List<Boolean> saveRowByRow(String hub, List<StateSave> saves) {

@@ -5,16 +5,19 @@
 
 package io.processhub.store.jdbc;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -25,7 +28,9 @@ import org.springframework.util.function.SingletonSupplier;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
+import io.processhub.store.CommitReader;
 import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.QueueRead;
 import io.processhub.store.StoredMessage;
 
 /**
@@ -39,6 +44,8 @@ final class MessageQueues {
 	 * time.
 	 */
 	private static final int MAX_BATCHED_BODY_SIZE = 16 * 1024;
+
+	private static final int MAX_UNION_PARTS = 32;
 
 	private static final String SELECT = "SELECT PROCESS_ID, ID, MESSAGE_KEY, ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= "
 			+ MAX_BATCHED_BODY_SIZE + " THEN BODY END AS SMALL_BODY";
@@ -58,47 +65,62 @@ final class MessageQueues {
 	MessageQueues(JdbcTemplate jdbc, String table) {
 		this.product = SingletonSupplier.of(() -> StoreTemplate.product(jdbc));
 		this.readByArray = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()),
-				"SELECT M.* FROM UNNEST(?::TEXT[]) U (RECIPIENT), LATERAL (" + SELECT + " FROM " + table
-						+ " WHERE PHASE = " + MessageRows.WAITING
-						+ " AND HUB_ID = ? AND PROCESS_ID BETWEEN RECIPIENT AND RECIPIENT AND ID > ? "
-						+ "ORDER BY PHASE, HUB_ID, PROCESS_ID, ID LIMIT ?) M");
+				"SELECT M.* FROM UNNEST(?::TEXT[], ?::INT8[], ?::INT8[]) U (RECIPIENT, AFTER_ID, MAX_ROWS), LATERAL ("
+						+ SELECT + " FROM " + table + " WHERE PHASE = " + MessageRows.WAITING
+						+ " AND HUB_ID = ? AND PROCESS_ID BETWEEN RECIPIENT AND RECIPIENT AND ID > AFTER_ID "
+						+ "ORDER BY PHASE, HUB_ID, PROCESS_ID, ID LIMIT MAX_ROWS) M");
 		this.selectBody = "SELECT BODY FROM " + table + " WHERE ID = ? AND BODY IS NOT NULL";
 		this.readBody = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()), this.selectBody);
 		this.jdbc = jdbc;
 		this.table = table;
 	}
 
-	Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, long after, int limit) {
-		Map<String, List<Row>> rows = new HashMap<>();
-		RowCallbackHandler collector = (row) -> rows.computeIfAbsent(row.getString(1), (id) -> new ArrayList<>())
-			.add(new Row(row.getLong(2), row.getString(3), row.getInt(4), row.getBytes(5)));
+	/**
+	 * Read the messages of several processes.
+	 * @param maxLarge the number of large messages to read, each with a query of its own
+	 */
+	Map<String, Slice<StoredMessage>> read(String hub, List<QueueRead> reads, int maxLarge) {
+		Result result = new Result(reads, maxLarge);
 		if ("PostgreSQL".equals(this.product.get())) {
-			this.readByArray.query(
-					new ArrayParameters().texts(processIds, (id) -> id).value(hub).value(after).value(limit),
-					collector);
+			byArray(hub, reads, result).execute();
 		}
 		else {
-			String part = "(" + SELECT + ofProcess(MessageRows.WAITING, limit) + ")";
-			this.jdbc.query(String.join(" UNION ALL ", Collections.nCopies(processIds.size(), part)), collector,
-					processIds.stream().flatMap((id) -> Stream.of(hub, id, id, after)).toArray());
+			for (int from = 0; from < reads.size(); from += MAX_UNION_PARTS) {
+				List<QueueRead> some = reads.subList(from, Math.min(from + MAX_UNION_PARTS, reads.size()));
+				this.jdbc.query(
+						some.stream()
+							.map((read) -> "(" + SELECT + ofProcess(MessageRows.WAITING, read.limit()) + ")")
+							.collect(Collectors.joining(" UNION ALL ")),
+						result,
+						some.stream()
+							.flatMap((read) -> Stream.of(hub, read.processId(), read.processId(), read.after()))
+							.toArray());
+			}
 		}
-		Map<String, Slice<StoredMessage>> queues = new HashMap<>();
-		rows.forEach((id, found) -> queues.put(id, untilLarge(found, limit)));
-		return queues;
+		return result.toSlices();
 	}
 
-	private Slice<StoredMessage> untilLarge(List<Row> rows, int limit) {
-		rows.sort(Comparator.comparingLong(Row::id));
-		List<StoredMessage> messages = new ArrayList<>();
-		for (Row row : rows) {
-			byte[] body = row.body();
-			if (body == null) {
-				readBody(row.id(), (large) -> messages.add(row.with(large.getBytes(1))));
-				return new Slice<>(messages, true);
-			}
-			messages.add(row.with(body));
+	/**
+	 * Let a commit on PostgreSQL read messages. Large messages are left to a later read,
+	 * because no query may fail after the commit has succeeded.
+	 * @param commit executes the query, if there is one, and returns whether all its
+	 * changes preceded the query
+	 */
+	void readInCommit(String hub, CommitReader reader, Predicate<PostgresqlStatement.@Nullable Query> commit) {
+		List<QueueRead> reads = reader.begin();
+		Result result = new Result(reads, 0);
+		if (commit.test(reads.isEmpty() ? null : byArray(hub, reads, result))) {
+			reader.onRead(result.toSlices());
 		}
-		return new Slice<>(messages, rows.size() == limit);
+	}
+
+	private PostgresqlStatement.Query byArray(String hub, List<QueueRead> reads, Result result) {
+		return new PostgresqlStatement.Query(this.readByArray,
+				new ArrayParameters().texts(reads, QueueRead::processId)
+					.numbers(reads, QueueRead::after)
+					.numbers(reads, (read) -> (long) read.limit())
+					.value(hub),
+				result);
 	}
 
 	private void readBody(long id, RowCallbackHandler handler) {
@@ -164,6 +186,57 @@ final class MessageQueues {
 		return " FROM " + this.table + (mysql ? " FORCE INDEX (BY_PROCESS)" : "") + " WHERE PHASE = " + phase
 				+ " AND HUB_ID = ? AND " + condition + " ORDER BY "
 				+ (mysql ? varying : "PHASE, HUB_ID, PROCESS_ID, ID") + " LIMIT " + limit;
+	}
+
+	/**
+	 * Collects the rows of a read.
+	 */
+	private final class Result implements RowCallbackHandler {
+
+		private final Map<String, List<Row>> rows = new HashMap<>();
+
+		private final List<QueueRead> reads;
+
+		private int remainingLarge;
+
+		Result(List<QueueRead> reads, int maxLarge) {
+			this.reads = reads;
+			this.remainingLarge = maxLarge;
+		}
+
+		@Override
+		public void processRow(ResultSet row) throws SQLException {
+			this.rows.computeIfAbsent(row.getString(1), (id) -> new ArrayList<>())
+				.add(new Row(row.getLong(2), row.getString(3), row.getInt(4), row.getBytes(5)));
+		}
+
+		Map<String, Slice<StoredMessage>> toSlices() {
+			Map<String, Slice<StoredMessage>> queues = new HashMap<>();
+			for (QueueRead read : this.reads) {
+				List<Row> found = this.rows.get(read.processId());
+				if (found != null) {
+					queues.put(read.processId(), untilLarge(found, read.limit()));
+				}
+			}
+			return queues;
+		}
+
+		private Slice<StoredMessage> untilLarge(List<Row> found, int limit) {
+			found.sort(Comparator.comparingLong(Row::id));
+			List<StoredMessage> messages = new ArrayList<>();
+			for (Row row : found) {
+				byte[] body = row.body();
+				if (body == null) {
+					if (this.remainingLarge-- > 0) {
+						readBody(row.id(), (large) -> messages.add(row.with(large.getBytes(1))));
+					}
+					return new Slice<>(messages, true);
+				}
+				messages.add(row.with(body));
+			}
+			return new Slice<>(messages, found.size() == limit);
+		}
+
 	}
 
 	private record Row(long id, @Nullable String key, int attempts, byte @Nullable [] body) {

@@ -96,12 +96,38 @@ final class MessageRows {
 			this.states.replace(jdbc, hub, List.copyOf(newest.values()));
 		}
 		remove(jdbc, only(HandledMessage.class, changes));
-		add(jdbc, hub, only(NewMessage.class, changes));
+		addAndCancelTimeouts(jdbc, hub, only(NewMessage.class, changes));
 		return accepted;
 	}
 
 	private static <T> List<T> only(Class<T> type, List<MessageChange> changes) {
 		return changes.stream().filter(type::isInstance).map(type::cast).toList();
+	}
+
+	/**
+	 * Insert messages, and delete the timeouts of the outcomes among them. A timeout is
+	 * deleted by its id, because InnoDB locks a gap for an absent key. An elapsed timeout
+	 * stays: it may have been released since the snapshot of the application's
+	 * transaction, which would fail.
+	 */
+	private void addAndCancelTimeouts(JdbcTemplate jdbc, String hub, List<NewMessage> messages) {
+		Map<String, Long> repliedAt = new TreeMap<>();
+		for (NewMessage message : messages) {
+			String key = message.cancelledKey();
+			if (key != null) {
+				repliedAt.put(key, message.sentAt().toEpochMilli());
+			}
+		}
+		String delayed = "AND PHASE + 0 = " + DELAYED;
+		List<Object[]> ids = new ArrayList<>();
+		RowsById.query(jdbc, "SELECT ID, DUE_AT, MESSAGE_KEY FROM " + this.table, "MESSAGE_KEY", delayed, hub,
+				repliedAt.keySet(), (row) -> {
+					if (row.getLong(2) >= Objects.requireNonNull(repliedAt.get(row.getString(3)))) {
+						ids.add(new Object[] { row.getLong(1) });
+					}
+				});
+		JdbcProcessStore.update(jdbc, "DELETE FROM " + this.table + " WHERE ID = ? " + delayed, ids);
+		add(jdbc, hub, messages);
 	}
 
 	void add(JdbcTemplate jdbc, String hub, List<NewMessage> messages) {
@@ -234,7 +260,8 @@ final class MessageRows {
 			}
 		}
 		remove(jdbc, accepted.stream().map(CompletedMessage::message).toList());
-		add(jdbc, hub, accepted.stream().map(CompletedMessage::outcome).filter(Objects::nonNull).toList());
+		addAndCancelTimeouts(jdbc, hub,
+				accepted.stream().map(CompletedMessage::outcome).filter(Objects::nonNull).toList());
 		return results;
 	}
 

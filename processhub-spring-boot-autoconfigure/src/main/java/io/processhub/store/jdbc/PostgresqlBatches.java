@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
-
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.store.CommitReader;
+import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
@@ -44,6 +46,12 @@ final class PostgresqlBatches {
 	 */
 	private static final int MAX_SIZE = 4 << 20;
 
+	/**
+	 * The maximum number of messages that one statement completes. The cost of matching
+	 * them with their outcomes grows quadratically.
+	 */
+	private static final int MAX_COMPLETED = 2048;
+
 	private static final String SAVE = """
 			UPDATE %1$sPROCESS P
 			SET STATE_VERSION = U.VERSION, STATE = U.STATE, BOOK = U.BOOK, REVISION = U.REVISION, CHANGED_AT = ?
@@ -56,9 +64,11 @@ final class PostgresqlBatches {
 	private static final String REMOVE = """
 			HANDLED AS (SELECT * FROM UNNEST(?::TEXT[], ?::INT8[], ?::INT8[]) U (OWNER, ID, KEPT_UNTIL) WHERE %4$s),
 			DELETED AS (DELETE FROM %1$sMESSAGE
-			WHERE ID = ANY (ARRAY(SELECT ID FROM HANDLED WHERE KEPT_UNTIL IS NULL)) RETURNING ID),
+			WHERE ID = ANY (ARRAY(SELECT ID FROM HANDLED WHERE KEPT_UNTIL IS NULL)) %5$s RETURNING ID),
 			KEPT AS (UPDATE %1$sMESSAGE M SET PHASE = %3$d, DUE_AT = H.KEPT_UNTIL, BODY = NULL, LAST_ERROR = NULL
-			FROM HANDLED H WHERE M.ID = ANY (ARRAY[H.ID]) AND H.KEPT_UNTIL IS NOT NULL)""";
+			FROM HANDLED H WHERE M.ID = ANY (ARRAY[H.ID]) AND H.KEPT_UNTIL IS NOT NULL %5$s RETURNING M.ID)""";
+
+	private static final String IF_UNHANDLED = "AND HUB_ID || '' = ? AND PHASE + 0 <> " + MessageRows.HANDLED;
 
 	private static final String ADD = """
 			INSERT INTO %1$sMESSAGE (HUB_ID, FORMAT, ATTEMPTS, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, SENT_AT)
@@ -67,6 +77,11 @@ final class PostgresqlBatches {
 			WITH ORDINALITY U (OWNER, RECIPIENT, PHASE, DUE_AT, KEY, NAME, BODY, SENT_AT, N)
 			WHERE %4$s ORDER BY N
 			ON CONFLICT (MESSAGE_KEY, HUB_ID) WHERE MESSAGE_KEY IS NOT NULL DO NOTHING""";
+
+	private static final String CANCEL = """
+			DELETE FROM %1$sMESSAGE
+			WHERE MESSAGE_KEY = ANY (ARRAY(SELECT KEY FROM UNNEST(?::TEXT[], ?::TEXT[]) U (OWNER, KEY) WHERE %4$s))
+			AND MESSAGE_KEY IS NOT NULL AND HUB_ID || '' = ? AND PHASE + 0 =\s""" + MessageRows.DELAYED;
 
 	private static final String IF_SAVED = "OWNER = ANY (ARRAY(SELECT ID FROM SAVED))";
 
@@ -82,9 +97,13 @@ final class PostgresqlBatches {
 
 	private final Clock clock;
 
+	private final MessageQueues queues;
+
 	private final PostgresqlStatement save;
 
 	private final PostgresqlStatement saveWithMessages;
+
+	private final PostgresqlStatement complete;
 
 	private final PostgresqlStatement add;
 
@@ -95,17 +114,27 @@ final class PostgresqlBatches {
 		this.transaction = transaction;
 		this.acknowledged = acknowledged;
 		this.clock = clock;
+		this.queues = new MessageQueues(new StoreTemplate(dataSource), prefix + "MESSAGE");
 		this.save = new PostgresqlStatement(dataSource, transaction.locks(), sql(SAVE, prefix, ""));
+		String send = "CANCELLED AS (%s), ADDED AS (%s) SELECT ID FROM SAVED".formatted(sql(CANCEL, prefix, IF_SAVED),
+				sql(ADD, prefix, IF_SAVED + AFTER_DELETE));
 		this.saveWithMessages = new PostgresqlStatement(dataSource, transaction.locks(),
-				"WITH SAVED AS (%s), %s, ADDED AS (%s) SELECT ID FROM SAVED".formatted(sql(SAVE, prefix, ""),
-						sql(REMOVE, prefix, IF_SAVED), sql(ADD, prefix, IF_SAVED + AFTER_DELETE)));
+				"WITH SAVED AS (%s), %s, %s".formatted(sql(SAVE, prefix, ""), sql(REMOVE, prefix, IF_SAVED), send));
+		this.complete = new PostgresqlStatement(dataSource, transaction.locks(),
+				"WITH %s, SAVED AS (SELECT ID::TEXT FROM DELETED UNION ALL SELECT ID::TEXT FROM KEPT), %s"
+					.formatted(sql(REMOVE, prefix, "TRUE", IF_UNHANDLED), send));
 		this.add = new PostgresqlStatement(dataSource, transaction.locks(), sql(ADD, prefix, "TRUE"));
 		this.remove = new PostgresqlStatement(dataSource, transaction.locks(),
 				"WITH " + sql(REMOVE, prefix, "TRUE") + " SELECT 1");
 	}
 
 	private static String sql(String template, String prefix, String condition) {
-		return String.format(Locale.ROOT, template, prefix, JdbcProcessStore.RUNNING, MessageRows.HANDLED, condition);
+		return sql(template, prefix, condition, "");
+	}
+
+	private static String sql(String template, String prefix, String condition, String rowCondition) {
+		return String.format(Locale.ROOT, template, prefix, JdbcProcessStore.RUNNING, MessageRows.HANDLED, condition,
+				rowCondition);
 	}
 
 	/**
@@ -114,8 +143,9 @@ final class PostgresqlBatches {
 	 * all of them on other databases
 	 * @return for each commit, whether it is durable
 	 */
-	List<Boolean> save(String hub, List<StateCommit> commits, Function<List<StateCommit>, List<Boolean>> fallback) {
-		Set<String> saved = fitsIntoOneStatement(commits) ? trySave(hub, commits) : Set.of();
+	List<Boolean> save(String hub, List<StateCommit> commits, CommitReader reader,
+			Function<List<StateCommit>, List<Boolean>> fallback) {
+		Set<String> saved = fitsIntoOneStatement(commits) ? trySave(hub, commits, reader) : Set.of();
 		List<StateCommit> skipped = commits.stream().filter((commit) -> !saved.contains(commit.save().id())).toList();
 		Iterator<Boolean> others = (skipped.isEmpty() ? List.<Boolean>of() : fallback.apply(skipped)).iterator();
 		List<Boolean> results = new ArrayList<>(commits.size());
@@ -147,7 +177,7 @@ final class PostgresqlBatches {
 		return (bytes != null) ? bytes.length : 0;
 	}
 
-	private Set<String> trySave(String hub, List<StateCommit> commits) {
+	private Set<String> trySave(String hub, List<StateCommit> commits, CommitReader reader) {
 		List<StateCommit> sorted = new ArrayList<>(commits);
 		sorted.sort(Comparator.comparing((commit) -> commit.save().id()));
 		List<StateSave> saves = sorted.stream().map(StateCommit::save).toList();
@@ -164,12 +194,52 @@ final class PostgresqlBatches {
 		boolean withMessages = commits.stream().anyMatch((commit) -> !commit.changes().isEmpty());
 		if (withMessages) {
 			bindHandled(parameters, changes(commits, HandledMessage.class));
-			bindNew(parameters, hub, changes(commits, NewMessage.class));
+			bindSent(parameters, hub, changes(commits, NewMessage.class));
 		}
-		Set<String> saved = new HashSet<>();
-		this.transaction.executeSingle(() -> (withMessages ? this.saveWithMessages : this.save).query(parameters,
-				(row) -> saved.add(row.getString(1))));
-		return saved;
+		return commit(hub, withMessages ? this.saveWithMessages : this.save, parameters, commits.size(), reader);
+	}
+
+	/**
+	 * Replace messages with their outcomes, unless they have been handled or deleted.
+	 * @param fallback completes the messages if a single statement cannot
+	 * @return for each message, whether it was replaced
+	 */
+	List<Boolean> complete(String hub, List<CompletedMessage> messages, CommitReader reader,
+			Supplier<List<Boolean>> fallback) {
+		List<Owned<HandledMessage>> handled = new ArrayList<>();
+		List<Owned<NewMessage>> outcomes = new ArrayList<>();
+		for (CompletedMessage each : messages) {
+			String owner = Long.toString(each.message().id());
+			handled.add(new Owned<>(owner, each.message()));
+			if (each.outcome() != null) {
+				outcomes.add(new Owned<>(owner, each.outcome()));
+			}
+		}
+		if (!this.transaction.isPostgresql() || messages.size() > MAX_COMPLETED
+				|| messages.stream().anyMatch((each) -> each.epoch() != 0)
+				|| handled.stream().map(Owned::owner).distinct().count() < messages.size()
+				|| outcomes.stream().mapToLong((each) -> each.change().body().length).sum() > MAX_SIZE) {
+			return fallback.get();
+		}
+		ArrayParameters parameters = bindHandled(new ArrayParameters(), handled).value(hub).value(hub);
+		Set<String> completed = commit(hub, this.complete, bindSent(parameters, hub, outcomes), messages.size(),
+				reader);
+		return handled.stream().map((each) -> completed.contains(each.owner())).toList();
+	}
+
+	/**
+	 * Execute a statement together with the reads of a reader.
+	 * @return the owners whose changes were applied
+	 */
+	private Set<String> commit(String hub, PostgresqlStatement statement, ArrayParameters parameters, int owners,
+			CommitReader reader) {
+		Set<String> applied = new HashSet<>();
+		this.queues.readInCommit(hub, reader, (read) -> {
+			this.transaction
+				.executeSingle(() -> statement.query(parameters, (row) -> applied.add(row.getString(1)), read));
+			return applied.size() == owners;
+		});
+		return applied;
 	}
 
 	/**
@@ -213,6 +283,17 @@ final class PostgresqlBatches {
 			.numbers(changes, (each) -> millis(each.change().keepKeyUntil()));
 	}
 
+	/**
+	 * Bind the timeouts that messages cancel, and then the messages.
+	 */
+	private static ArrayParameters bindSent(ArrayParameters parameters, String hub, List<Owned<NewMessage>> changes) {
+		List<Owned<NewMessage>> outcomes = changes.stream()
+			.filter((each) -> each.change().cancelledKey() != null)
+			.toList();
+		parameters.texts(outcomes, Owned::owner).texts(outcomes, (each) -> each.change().cancelledKey()).value(hub);
+		return bindNew(parameters, hub, changes);
+	}
+
 	private static ArrayParameters bindNew(ArrayParameters parameters, String hub, List<Owned<NewMessage>> changes) {
 		List<NewMessage> messages = changes.stream().map(Owned::change).toList();
 		return parameters.value(hub)
@@ -232,7 +313,8 @@ final class PostgresqlBatches {
 	}
 
 	/**
-	 * A message change, and the id of the process with whose state it is committed.
+	 * A message change, and the id of the saved process or completed message on which the
+	 * change depends.
 	 */
 	private record Owned<T>(String owner, T change) {
 

@@ -12,7 +12,6 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -69,6 +68,14 @@ final class PostgresqlStatement {
 	}
 
 	void query(ArrayParameters parameters, @Nullable RowCallbackHandler handler) {
+		query(parameters, handler, null);
+	}
+
+	/**
+	 * Execute the statement, and then a query that sees its changes. In auto-commit mode,
+	 * both share a round trip.
+	 */
+	void query(ArrayParameters parameters, @Nullable RowCallbackHandler handler, @Nullable Query next) {
 		Connection connection = DataSourceUtils.getConnection(this.dataSource);
 		try {
 			String settings = settings(connection) + this.compression.setting(connection, parameters);
@@ -78,16 +85,20 @@ final class PostgresqlStatement {
 			if (separate) {
 				this.jdbc.execute(settings);
 			}
-			try (PreparedStatement statement = connection
-				.prepareStatement(separate ? this.sql : settings + "; " + this.sql)) {
-				parameters.bind(statement);
+			Query appended = separate ? null : next;
+			try (PreparedStatement statement = connection.prepareStatement((separate ? "" : settings + "; ") + this.sql
+					+ ((appended != null) ? "; " + appended.statement().sql : ""))) {
+				((appended != null) ? parameters.followedBy(appended.parameters()) : parameters).bind(statement);
 				statement.execute();
-				if (handler != null && (separate || statement.getMoreResults())) {
-					ResultSet rows = statement.getResultSet();
-					while (rows.next()) {
-						handler.processRow(rows);
-					}
+				if ((separate || statement.getMoreResults()) && handler != null) {
+					process(statement.getResultSet(), handler);
 				}
+				if (appended != null && statement.getMoreResults()) {
+					process(statement.getResultSet(), appended.handler());
+				}
+			}
+			if (separate && next != null) {
+				next.execute();
 			}
 		}
 		catch (SQLException ex) {
@@ -118,6 +129,12 @@ final class PostgresqlStatement {
 		return true;
 	}
 
+	private static void process(ResultSet rows, RowCallbackHandler handler) throws SQLException {
+		while (rows.next()) {
+			handler.processRow(rows);
+		}
+	}
+
 	private String settings(Connection connection) throws SQLException {
 		String text = this.settings;
 		if (text == null) {
@@ -136,6 +153,17 @@ final class PostgresqlStatement {
 		}
 		return (this.locks != null) ? text + ", SET_CONFIG('lock_timeout', '" + this.locks.timeout() + "', TRUE)"
 				: text;
+	}
+
+	/**
+	 * A query that is ready to be executed.
+	 */
+	record Query(PostgresqlStatement statement, ArrayParameters parameters, RowCallbackHandler handler) {
+
+		void execute() {
+			this.statement.query(this.parameters, this.handler);
+		}
+
 	}
 
 }

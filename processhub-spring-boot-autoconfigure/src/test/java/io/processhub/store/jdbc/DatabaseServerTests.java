@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
-
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -44,6 +43,7 @@ import io.processhub.store.EntryRefusedException;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.QueueRead;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoreRefusedException;
@@ -82,7 +82,7 @@ class DatabaseServerTests {
 					"SELECT SUM(PG_STAT_GET_XACT_TUPLES_RETURNED(OID)) FROM PG_CLASS WHERE RELNAME LIKE 'processhub_message%'",
 					Long.class);
 			Runnable work = () -> {
-				queues.read("burst", List.of("a"), 0, 10);
+				queues.read("burst", List.of(new QueueRead("a", 0, 10)), 1);
 				queues.recipients("burst", "", 10);
 				rows.remove(jdbc, List.of(new HandledMessage(0, null)));
 			};
@@ -253,7 +253,7 @@ class DatabaseServerTests {
 				long before = rowsRead.getAsLong();
 				// Until the statement has a plan for any process
 				for (int i = 0; i < 15; i++) {
-					assertThat(queues.read("backlog", List.of((i < 14) ? "busy" : "idle"), 0, 10))
+					assertThat(queues.read("backlog", List.of(new QueueRead((i < 14) ? "busy" : "idle", 0, 10)), 1))
 						.hasSize((i < 14) ? 1 : 0);
 				}
 				assertThat(queues.recipients("backlog", "", 10).items()).containsExactly("busy");

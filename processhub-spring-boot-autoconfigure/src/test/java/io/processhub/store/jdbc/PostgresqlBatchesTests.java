@@ -12,10 +12,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -36,13 +36,17 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
+import io.processhub.store.CommitReader;
+import io.processhub.store.CompletedMessage;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.EntryRefusedException;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageStore;
+import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.QueueRead;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
@@ -51,6 +55,7 @@ import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
+import io.processhub.store.WorkflowMessageStore;
 import io.processhub.testing.DatabaseServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -175,6 +180,51 @@ class PostgresqlBatchesTests {
 	}
 
 	@Test
+	void commitReportsNoReadThatLacksSomeOfItsMessages() {
+		StateCommit first = commit("a", 1, message("first"));
+		Reader reader = new Reader();
+		this.store.messages().save(HUB, List.of(first), reader);
+		assertThat(reader.queue.items()).extracting(StoredMessage::key).containsExactly("first");
+		StateCommit second = commit("a", 2, message("second"));
+		reader = new Reader();
+		this.store.messages()
+			.save(HUB,
+					List.of(new StateCommit(second.save(), List.of(first.changes().get(0), second.changes().get(0)))),
+					reader);
+		assertThat(reader.queue).isNull();
+		assertThat(waiting()).hasSize(2);
+	}
+
+	@Test
+	void commitLeavesALargeMessageToALaterRead() {
+		Reader reader = new Reader();
+		NewMessage large = new NewMessage("a", null, "Text", new byte[20_000], Instant.EPOCH, null);
+		this.store.messages().save(HUB, List.of(commit("a", 1, large, message("small"))), reader);
+		assertThat(reader.queue).isEqualTo(new MessageStore.Slice<>(List.of(), true));
+	}
+
+	@Test
+	void idIsSettledOnceEarlierWritersHaveEndedEvenDuringABackup() throws SQLException {
+		WorkflowMessageStore messages = (WorkflowMessageStore) this.store.messages();
+		DataSource others = new DriverManagerDataSource(this.server.url());
+		String insert = "INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, PHASE, NAME, FORMAT, ATTEMPTS, SENT_AT) VALUES ('', '', 0, '', 1, 0, 0)";
+		try (Connection backup = others.getConnection(); Connection writer = others.getConnection()) {
+			backup.prepareStatement("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT * FROM PROCESSHUB_MESSAGE")
+				.execute();
+			writer.setAutoCommit(false);
+			writer.prepareStatement(insert).execute();
+			messages.add(HUB, List.of(message(null)));
+			assertThat(List.of(messages.settledId(2), messages.settledId(2))).containsOnly(0L);
+			writer.commit();
+			writer.prepareStatement(insert).execute();
+			messages.add(HUB, List.of(message(null)));
+			assertThat(messages.settledId(4)).isEqualTo(2);
+			writer.commit();
+			assertThat(messages.settledId(4)).isEqualTo(4);
+		}
+	}
+
+	@Test
 	void plansFromSmallTablesDoNotScanLargeOnes() {
 		this.jdbc.execute("VACUUM ANALYZE PROCESSHUB_PROCESS, PROCESSHUB_MESSAGE");
 		IntStream.rangeClosed(1, 15).forEach(this::runEachStatement);
@@ -224,7 +274,11 @@ class PostgresqlBatchesTests {
 		this.store.messages().remove(HUB, handled);
 		this.store.take(HUB, List.of(new TakeRequest("c", 1, 1, round, "node", new byte[0], TakeCause.STARTED)));
 		this.store.messages().isIdle(HUB, Instant.EPOCH);
-		waiting();
+		Reader reader = new Reader();
+		((WorkflowMessageStore) this.store.messages()).complete(HUB,
+				List.of(new CompletedMessage(handled.get(0), message("reply"), "a", 0)), reader);
+		this.store.messages().save(HUB, List.of(), reader);
+		assertThat(reader.queue.items()).hasSameSizeAs(waiting());
 	}
 
 	private long rowsRead() {
@@ -264,6 +318,22 @@ class PostgresqlBatchesTests {
 	private static StateCommit commit(String id, long revision, MessageChange... changes) {
 		return new StateCommit(new StateSave(id, 1, revision, new StoredState(1, new byte[1], null)),
 				Stream.of(changes).map((change) -> new StateCommit.Change(revision, change)).toList());
+	}
+
+	private static final class Reader implements CommitReader {
+
+		private MessageStore.@Nullable Slice<StoredMessage> queue;
+
+		@Override
+		public List<QueueRead> begin() {
+			return List.of(new QueueRead("a", 0, 10));
+		}
+
+		@Override
+		public void onRead(Map<String, MessageStore.Slice<StoredMessage>> queues) {
+			this.queue = queues.getOrDefault("a", new MessageStore.Slice<>(List.of(), false));
+		}
+
 	}
 
 }
