@@ -215,6 +215,16 @@ public interface MessagingOperations {
 	}
 
 	/**
+	 * Return the operations that pause and resume a task.
+	 * @param name the {@linkplain io.processhub.annotation.HubTask#name() name} of the
+	 * task
+	 * @return the operations
+	 */
+	default TaskOperations tasks(String name) {
+		throw DefaultMethods.notImplemented(this, "tasks");
+	}
+
+	/**
 	 * Send a one-way message to every instance of a replicated process.
 	 * @param id the process id
 	 * @param message the message

@@ -80,9 +80,8 @@ public @interface HubTask {
 	String timeout() default "";
 
 	/**
-	 * How long running tasks may take to finish when their queue moves to another node.
-	 * They are then interrupted, and run again there. Defaults to the shutdown timeout of
-	 * the hub.
+	 * How long running tasks may take to finish when their node shuts down. They are then
+	 * interrupted, and run again later. Defaults to the shutdown timeout of the hub.
 	 * @return a simple ({@code 10s}) or ISO-8601 duration
 	 */
 	String shutdownTimeout() default "";

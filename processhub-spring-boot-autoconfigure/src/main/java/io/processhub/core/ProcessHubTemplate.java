@@ -42,6 +42,7 @@ import io.processhub.StopSettings;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
+import io.processhub.TaskOperations;
 import io.processhub.client.DefaultProcessReference;
 import io.processhub.client.ProcessAddress;
 import io.processhub.client.ProcessProxy;
@@ -209,6 +210,12 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 		Assert.notNull(task, "'task' must not be null");
 		Assert.notNull(options, "'options' must not be null");
 		return this.engine.submit(task, options);
+	}
+
+	@Override
+	public TaskOperations tasks(String name) {
+		Assert.hasText(name, "'name' must not be empty");
+		return new DefaultTaskOperations(this.engine, name);
 	}
 
 	@Override

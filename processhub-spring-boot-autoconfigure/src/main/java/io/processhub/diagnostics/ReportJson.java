@@ -69,7 +69,7 @@ public final class ReportJson {
 		return object("name", task.name(), "type", task.type(), "waiting", task.waiting(), "delayed", task.delayed(),
 				"retrying", task.retrying(), "dead", task.dead(), "capped", capped, "oldestAgeMillis",
 				(task.oldestAge() != null) ? task.oldestAge().toMillis() : null, "attemptsPerSecond",
-				Math.round(100 * report.rate()) / 100.0, "stalled", report.stalled());
+				Math.round(100 * report.rate()) / 100.0, "stalled", report.stalled(), "paused", task.paused());
 	}
 
 	private static List<Map<String, Object>> largest(List<Map<String, Object>> objects, String name) {

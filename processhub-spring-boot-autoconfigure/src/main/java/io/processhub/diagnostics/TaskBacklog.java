@@ -26,10 +26,11 @@ import io.processhub.MessageStatus;
  * @param oldestAge the time since the oldest due task was submitted, or {@code null} if
  * none is due
  * @param progress the progress of the queues, or {@code null} if this node does not have
- * the task
+ * the task or the task is paused
+ * @param paused whether the task is paused
  */
 public record TaskBacklog(String name, String type, long waiting, long delayed, long retrying, long dead,
-		Set<MessageStatus> capped, @Nullable Duration oldestAge, @Nullable Progress progress) {
+		Set<MessageStatus> capped, @Nullable Duration oldestAge, @Nullable Progress progress, boolean paused) {
 
 	/**
 	 * The evidence on whether the queues of a task advance.

@@ -43,6 +43,7 @@ record DurableMessages(MessageTable table, WorkflowMessages workflows, DurableSe
 		UnhandledMessageCheck check, ProcessEraser eraser, AbsentRecipients absent, MessageDeletions deletions) {
 
 	void start() {
+		this.tasks.start();
 		this.poller.start();
 		this.check.start();
 	}

@@ -28,6 +28,7 @@ import io.processhub.engine.routing.ProcessCreator;
 import io.processhub.engine.rows.StoreRequests;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
+import io.processhub.engine.tasks.TaskCluster;
 import io.processhub.engine.tasks.TaskDispatcher;
 import io.processhub.engine.tasks.TaskEnvironment;
 
@@ -49,7 +50,9 @@ final class DurableParts {
 		MessageResults results = new MessageResults(context, messages, writer, ports.monitor());
 		TaskDispatcher tasks = new TaskDispatcher(
 				new TaskEnvironment(context, hub.supervisor, messages, results, store.tasks(), ports.propagation(),
-						ports.observations(), ports.memory(), store.faults(), new ThreadLocal<>()));
+						ports.observations(), ports.memory(), store.faults(), new ThreadLocal<>()),
+				new TaskCluster(hub.nodes, hub.requests, hub.registry, readiness),
+				hub.settings.supervisor().shutdownTimeout());
 		MessageReader reader = new MessageReader(context, hub.registry, hub.supervisor, readiness, messages, results,
 				tasks::onTasksWaiting, ports.memory(), store.faults());
 		AbsentRecipients absent = new AbsentRecipients(context, messages, requests, hub.sleeping, hub.commands, reader);

@@ -419,6 +419,16 @@ public final class HubEngine {
 		return hubWithQuorum().messages().requests().submit(task, options);
 	}
 
+	public CompletableFuture<Void> setTaskPaused(String name, boolean paused) {
+		HubParts hub = hubWithQuorum();
+		return result(hub, hub.messages().tasks().pauses().setPaused(name, paused));
+	}
+
+	public CompletableFuture<Boolean> isTaskPaused(String name) {
+		HubParts hub = hub();
+		return result(hub, hub.messages().tasks().pauses().isPaused(name));
+	}
+
 	public CompletableFuture<Boolean> cancelMessage(String key) {
 		return hubWithQuorum().messages().sender().cancel(key);
 	}

@@ -71,6 +71,9 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		}
 		this.hub.replicated.clusterChanged(before, after);
 		this.hub.router.membersChanged(this.hub.ports.membership().members());
+		if (this.hub.durable != null) {
+			this.hub.durable.tasks().clusterChanged(before, after);
+		}
 		this.hub.reconciler.clusterChanged(before, after);
 		this.hub.nodeCommands.clusterChanged(before, after);
 		this.hub.loads.clusterChanged(before, after);
@@ -99,6 +102,9 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		this.hub.sharedCopies.registryChanged(before, change);
 		this.hub.replicated.registryChanged(change);
 		this.hub.superseded.registryChanged(before, change.record());
+		if (this.hub.durable != null) {
+			this.hub.durable.tasks().registryChanged(before, change.record());
+		}
 	}
 
 	@Override

@@ -26,6 +26,7 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Protocol;
+import io.processhub.engine.tasks.TaskDispatcher;
 import io.processhub.engine.view.Announcement;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
@@ -215,6 +216,7 @@ final class MessageDispatcher implements MessageReceiver {
 				}
 				this.hub.requests.reply(member, frame.correlation(), emptyBody(null));
 			}
+			case GRANT, ATTEMPTS_CHANGED, PAUSES_CHANGED -> controlTasks(member, frame);
 			case REGISTER_COMMANDS ->
 				this.hub.requests.reply(member, frame.correlation(), this.hub.replicated.executeCommands(frame.body()));
 			case REGISTER_SYNC ->
@@ -228,6 +230,22 @@ final class MessageDispatcher implements MessageReceiver {
 				this.hub.requests.reply(member, frame.correlation(), this.hub.failedReminders.requested(frame.body()));
 			case WAITS -> this.hub.waitProbes.arrived(frame.body());
 			default -> throw new WireException("Message " + frame.kind() + " came on the wrong lane");
+		}
+	}
+
+	private void controlTasks(String member, Frame frame) {
+		TaskDispatcher tasks = (this.hub.durable != null) ? this.hub.durable.tasks() : null;
+		if (frame.kind() == MessageKind.GRANT) {
+			this.hub.requests.reply(member, frame.correlation(), TaskDispatcher.onGrant(tasks, member, frame.body()));
+		}
+		else if (frame.kind() == MessageKind.PAUSES_CHANGED) {
+			if (tasks != null) {
+				tasks.pauses().invalidate();
+			}
+			this.hub.requests.reply(member, frame.correlation(), emptyBody(null));
+		}
+		else if (tasks != null) {
+			tasks.onAttemptsChanged(member, frame.body().readString());
 		}
 	}
 

@@ -29,6 +29,7 @@ import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.move.ShutdownDeadline;
 import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.tasks.TaskDispatcher;
 import io.processhub.engine.view.MemberListUpdater;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.hook.HookDispatcher;
@@ -318,7 +319,9 @@ final class NodeSession {
 		long deadline = this.hub.context.now() + timeout.toNanos();
 		CompletionStage<Void> moved = afterShutdownHooks(() -> this.hub.nodes.stepAside())
 			.thenCompose((announced) -> this.hub.reports.flush())
-			.thenCompose((flushed) -> awaitDrained(() -> this.hub.context.now() - deadline > 0));
+			.thenCompose((flushed) -> awaitDrained(() -> this.hub.context.now() - deadline > 0).thenCombine(
+					isAlone() ? CompletableFuture.completedStage(null) : withTasks(TaskDispatcher::drain),
+					(drained, ended) -> null));
 		return TimeLimit.withTimeout(this.hub.context, moved, timeout, () -> null)
 			.whenComplete((done, failure) -> this.hub.inlets.leave());
 	}
@@ -346,9 +349,12 @@ final class NodeSession {
 		// A stop without a timeout does not intend to hand anything over
 		boolean handsOver = !timeout.isZero();
 		ShutdownDeadline deadline = new ShutdownDeadline(this.hub.context, this.hub.supervisor, timeout);
+		CompletionStage<Void> tasksEnded = withTasks(TaskDispatcher::shutDown);
 		return afterShutdownHooks(() -> this.hub.nodes.changeStatus(Status.LEAVING))
 			.thenCompose((announced) -> flush(timeout))
 			.thenCompose((flushed) -> awaitDrained(() -> !handsOver || deadline.hasPassed()))
+			.thenCompose((moved) -> handsOver ? awaitTasks(tasksEnded, from + timeout.toNanos() / 2)
+					: CompletableFuture.completedStage(null))
 			.thenCompose((moved) -> {
 				this.hub.reconciler.stop();
 				this.joined = false;
@@ -361,7 +367,8 @@ final class NodeSession {
 				abandonUnsavedIfBlocked(stopped.toCompletableFuture());
 				return stopped;
 			})
-			.thenCompose((stopped) -> flushMessages())
+			.thenCompose((stopped) -> tasksEnded)
+			.thenCompose((ended) -> flushMessages())
 			.thenCompose((stored) -> flush(SAFETY_TIMEOUT))
 			.thenCompose((flushed) -> this.hub.replicated.handOff(this.hub.context.now() + SAFETY_TIMEOUT.toNanos()))
 			.thenCompose((handedOff) -> withMemberList(MemberListUpdater::leave))
@@ -409,11 +416,32 @@ final class NodeSession {
 				: CompletableFuture.completedStage(null);
 	}
 
-	private CompletionStage<Void> awaitDrained(BooleanSupplier late) {
+	/**
+	 * Keep the hub usable for running tasks, which may call the processes that have
+	 * moved.
+	 * @param deadline when the processes that remain here must begin to save their state
+	 */
+	private CompletionStage<Void> awaitTasks(CompletionStage<Void> ended, long deadline) {
+		if (isAlone()) {
+			return CompletableFuture.completedStage(null);
+		}
+		return (this.hub.supervisor.size() == 0) ? ended : TimeLimit.withTimeout(this.hub.context, ended,
+				TimeLimit.remaining(this.hub.context, deadline), () -> null);
+	}
+
+	private CompletionStage<Void> withTasks(Function<TaskDispatcher, CompletionStage<Void>> step) {
+		return (this.hub.durable != null) ? step.apply(this.hub.durable.tasks())
+				: CompletableFuture.completedStage(null);
+	}
+
+	private boolean isAlone() {
 		HubView view = this.hub.nodes.cluster().view();
-		boolean alone = view.targets().isEmpty() || view.targets().contains(view.local());
+		return view.targets().isEmpty() || view.targets().contains(view.local());
+	}
+
+	private CompletionStage<Void> awaitDrained(BooleanSupplier late) {
 		boolean empty = !this.hub.mover.hasMisplaced() && this.hub.busy.isEmpty() && this.hub.merger.isIdle();
-		if (alone || empty || late.getAsBoolean()) {
+		if (isAlone() || empty || late.getAsBoolean()) {
 			return CompletableFuture.completedStage(null);
 		}
 		this.hub.trigger.reconcileNow();

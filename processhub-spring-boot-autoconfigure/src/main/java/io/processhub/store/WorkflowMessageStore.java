@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.store.MessageStore.Slice;
 
 /**
@@ -144,6 +146,47 @@ public interface WorkflowMessageStore extends MessageStore {
 	 */
 	default boolean cancelsTimeouts() {
 		return false;
+	}
+
+	/**
+	 * Store whether a task is paused. The default implementation stores nothing.
+	 * @param hub the hub id
+	 * @param task the name of the task
+	 * @param paused whether the task is paused
+	 * @return whether this store supports pauses
+	 */
+	default boolean setTaskPaused(String hub, String task, boolean paused) {
+		return false;
+	}
+
+	/**
+	 * Return those of the given tasks that are paused.
+	 * @param hub the hub id
+	 * @param tasks the names of the tasks
+	 * @return the names of the paused tasks
+	 */
+	default Set<String> findPausedTasks(String hub, Set<String> tasks) {
+		return Set.of();
+	}
+
+	/**
+	 * Return the highest id of the messages of all hubs. After a crash, the hub records
+	 * the starts of tasks up to this id with {@link #replaceError}. The default
+	 * implementation returns 0, so that lost runs are not counted.
+	 * @return the id, or a higher one that has already been assigned
+	 */
+	default long lastMessageId() {
+		return 0;
+	}
+
+	/**
+	 * Replace the last error of a waiting message, without counting an attempt. Has no
+	 * effect if there is no such message.
+	 * @param hub the hub id
+	 * @param id the message id
+	 * @param error a text with at most 4,000 characters, or {@code null}
+	 */
+	default void replaceError(String hub, long id, @Nullable String error) {
 	}
 
 	/**

@@ -120,7 +120,11 @@ final class Cell extends StoppableCell {
 	 */
 	@Nullable Turn claimTurn() {
 		assert Thread.holdsLock(this);
-		if (this.turn != null || phase() == Phase.GONE || nextWork() == Work.NONE) {
+		if (this.turn != null) {
+			this.turn.contended();
+			return null;
+		}
+		if (phase() == Phase.GONE || nextWork() == Work.NONE) {
 			return null;
 		}
 		Turn claimed = new Turn(this);

@@ -7,6 +7,8 @@ package io.processhub.supervisor;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.StopReason;
+
 /**
  * Keeps a process on this node while other threads work on its behalf. A hold has the
  * {@link Turn} of the process, so a move or a stop waits for the hold as it does for a
@@ -37,6 +39,7 @@ public final class ProcessHold {
 				return null;
 			}
 			turn.onInterrupt(interruption);
+			turn.whenContended(retry);
 			return new ProcessHold(cell, turn, cell.requiredInstance().requiredTarget());
 		}
 	}
@@ -63,6 +66,15 @@ public final class ProcessHold {
 	 */
 	public boolean isLost() {
 		return this.turn.isLost();
+	}
+
+	/**
+	 * Return whether the application has stopped the process.
+	 */
+	public boolean isStopped() {
+		synchronized (this.cell) {
+			return this.cell.isEnding() && this.cell.stopReason() == StopReason.STOPPED;
+		}
 	}
 
 	public void release() {

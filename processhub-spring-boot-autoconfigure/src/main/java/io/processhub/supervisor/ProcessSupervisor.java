@@ -300,7 +300,8 @@ public final class ProcessSupervisor {
 	/**
 	 * Keep a process on this node until the hold is released.
 	 * @param interruption runs if a move or a stop has waited for the shutdown timeout
-	 * @param retry runs when the process has finished the work that keeps it busy now
+	 * @param retry runs when the process has finished the work that keeps it busy now, or
+	 * when other work begins to wait for the hold
 	 * @return the hold, or {@code null} if the process is busy or does not run here
 	 */
 	public @Nullable ProcessHold hold(String id, Runnable interruption, Runnable retry) {

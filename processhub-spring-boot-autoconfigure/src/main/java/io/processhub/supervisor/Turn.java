@@ -110,6 +110,8 @@ final class Turn implements GroupedTask {
 
 	private @Nullable Runnable whenReleased;
 
+	private @Nullable Runnable whenContended;
+
 	Turn(Cell cell) {
 		this.cell = cell;
 	}
@@ -195,6 +197,20 @@ final class Turn implements GroupedTask {
 	 */
 	boolean isHold() {
 		return this.interruption != null;
+	}
+
+	void whenContended(Runnable callback) {
+		this.whenContended = callback;
+	}
+
+	/**
+	 * Called under the monitor of the cell when other work may be waiting for this turn.
+	 */
+	void contended() {
+		if (this.whenContended != null && !this.cell.isUndisturbed()) {
+			this.cell.context.execute(this.whenContended);
+			this.whenContended = null;
+		}
 	}
 
 	void whenReleased(Runnable callback) {

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,8 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 	private final Map<String, NavigableMap<Long, Entry>> hubs = new HashMap<>();
 
+	private final Map<String, Set<String>> pausedTasks = new HashMap<>();
+
 	private long lastId;
 
 	private final InMemoryProcessStore processes;
@@ -52,10 +56,11 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 	synchronized void clear(String hub) {
 		this.hubs.remove(hub);
+		this.pausedTasks.remove(hub);
 	}
 
 	synchronized boolean isEmpty(String hub) {
-		return entries(hub).isEmpty();
+		return entries(hub).isEmpty() && this.pausedTasks.getOrDefault(hub, Set.of()).isEmpty();
 	}
 
 	@Override
@@ -246,6 +251,39 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	@Override
 	public synchronized boolean cancel(String hub, String key) {
 		return findDelayed(hub, key).map((id) -> drop(hub, id)).orElse(false);
+	}
+
+	@Override
+	public synchronized boolean setTaskPaused(String hub, String task, boolean paused) {
+		Set<String> tasks = this.pausedTasks.computeIfAbsent(hub, (key) -> new HashSet<>());
+		if (paused) {
+			tasks.add(task);
+		}
+		else {
+			tasks.remove(task);
+		}
+		return true;
+	}
+
+	@Override
+	public synchronized Set<String> findPausedTasks(String hub, Set<String> tasks) {
+		return this.pausedTasks.getOrDefault(hub, Set.of())
+			.stream()
+			.filter(tasks::contains)
+			.collect(Collectors.toSet());
+	}
+
+	@Override
+	public synchronized long lastMessageId() {
+		return this.lastId;
+	}
+
+	@Override
+	public synchronized void replaceError(String hub, long id, @Nullable String error) {
+		Entry entry = entries(hub).get(id);
+		if (entry != null && entry.status == MessageStatus.WAITING) {
+			entry.error = error;
+		}
 	}
 
 	@Override

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,6 +59,38 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 	@BeforeEach
 	void useAnotherHub() {
 		this.hub = "hub-" + UUID.randomUUID();
+	}
+
+	@Test
+	void pauseOfATaskIsKeptUntilItEnds() {
+		assumeTrue(messages() instanceof WorkflowMessageStore);
+		WorkflowMessageStore store = (WorkflowMessageStore) messages();
+		assumeTrue(store.setTaskPaused(this.hub, "a", true));
+		store.setTaskPaused(this.hub, "a", true);
+		store.setTaskPaused("other-" + this.hub, "b", true);
+		store.release(this.hub, NOW, 10);
+		assertThat(store.findPausedTasks(this.hub, Set.of("a", "A", "b"))).containsExactly("a");
+		assertThat(store.recipients(this.hub, "", 10).items()).isEmpty();
+		store.setTaskPaused(this.hub, "a", false);
+		assertThat(store.findPausedTasks(this.hub, Set.of("a"))).isEmpty();
+	}
+
+	@Test
+	void errorIsReplacedOnlyWhileAMessageIsWaiting() {
+		assumeTrue(messages() instanceof WorkflowMessageStore);
+		WorkflowMessageStore store = (WorkflowMessageStore) messages();
+		add(message("a", "1"));
+		long id = waiting("a").get(0).id();
+		assumeTrue(store.lastMessageId() != 0);
+		assertThat(store.lastMessageId()).isGreaterThanOrEqualTo(id);
+		store.replaceError(this.hub, id, "started");
+		assertThat(store.listOf(this.hub, MessageStatus.WAITING, "a", id - 1, 1))
+			.extracting(MessageInfo::error, MessageInfo::attempts)
+			.containsExactly(tuple("started", 0));
+		store.fail(this.hub, id, 1, "failed", null);
+		store.replaceError(this.hub, id, null);
+		assertThat(store.listOf(this.hub, MessageStatus.FAILED, "a", 0, 1)).extracting(MessageInfo::error)
+			.containsExactly("failed");
 	}
 
 	@Test

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.ProcessSpec;
+import io.processhub.engine.protocol.Protocol;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.strategy.migration.HotSwap;
@@ -24,7 +25,8 @@ import io.processhub.supervisor.handler.HandlerMethod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a task queue that waits for a long task does not hold up other processes.
+ * Tests that a task queue that waits for a long task does not hold up other processes. A
+ * queue waits while the hub has a node of an older release.
  */
 class LongTaskMigrationTests {
 
@@ -120,10 +122,15 @@ class LongTaskMigrationTests {
 
 	private Member startFirstNode() {
 		this.cluster.messages = new MessagePolicy(new JacksonStoreCodec(), 1, SECOND, 1, SECOND, SECOND);
-		this.cluster.types = (member) -> List.of(TestCluster.TYPE, this.task.typeName());
 		this.cluster.typeChange = (type) -> type.name().equals(TestCluster.TYPE) ? type
 				: this.task.queueType(SHUTDOWN_TIMEOUT);
+		this.cluster.types = (member) -> member.equals("older") ? List.of()
+				: List.of(TestCluster.TYPE, this.task.typeName());
 		Member first = this.cluster.join("m1");
+		Member older = this.cluster.begin("older");
+		older.protocol = Protocol.OLDEST;
+		this.cluster.await(older.engine.start());
+		this.cluster.await(older.hub.drain());
 		for (String id : this.ids) {
 			this.cluster.await(first.hub.start(ProcessSpec.of(id, TestCluster.TYPE))).orThrow();
 			this.cluster.await(first.hub.call(id, 1L));

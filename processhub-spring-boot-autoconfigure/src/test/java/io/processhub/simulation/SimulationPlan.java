@@ -230,6 +230,10 @@ class SimulationPlan {
 		return false;
 	}
 
+	List<ProcessType> workflowTypes(SimulatedMember member) {
+		return member.cluster().workflows().types(member);
+	}
+
 	/**
 	 * Return the type of the queues of a task. Slow tasks outlast its shutdown timeout.
 	 */
@@ -320,7 +324,7 @@ class SimulationPlan {
 			types.put(Accounts.TYPE, member.cluster().accounts().type(member));
 		}
 		if (hasWorkflows()) {
-			member.cluster().workflows().types(member).forEach((each) -> types.put(each.name(), each));
+			workflowTypes(member).forEach((each) -> types.put(each.name(), each));
 		}
 		return new HubEngine(settings(member.name()), strategies(), ports, types);
 	}

@@ -387,17 +387,17 @@ class WorkflowDatabaseTests {
 		}
 
 		@Test
-		void largeTasksRunConcurrentlyAndAMoveInterruptsThem() throws InterruptedException {
+		void largeTasksRunConcurrentlyAndContinueDuringAMove() throws InterruptedException {
 			String large = this.name + "x".repeat(20_000);
 			CountDownLatch full = new CountDownLatch(3);
 			AtomicInteger running = new AtomicInteger();
 			AtomicInteger peak = new AtomicInteger();
-			AtomicInteger started = new AtomicInteger();
+			CountDownLatch moved = new CountDownLatch(1);
 			this.steps.on(large, (run) -> {
 				peak.accumulateAndGet(running.incrementAndGet(), Math::max);
 				try {
 					full.countDown();
-					new CountDownLatch((started.incrementAndGet() <= 3) ? 1 : 0).await();
+					moved.await();
 				}
 				catch (InterruptedException ex) {
 					Thread.currentThread().interrupt();
@@ -411,9 +411,10 @@ class WorkflowDatabaseTests {
 			String queue = "processhub.task:Jobs.Job:" + this.name;
 			await().until(() -> this.hub.contains(queue));
 			this.cluster.move(queue, this.hub.lookup(queue).orElseThrow().node().equals(this.hub.localNode()) ? 1 : 0);
+			moved.countDown();
 			awaitMessages();
 			assertThat(peak).hasValue(3);
-			assertThat(this.steps.runs(large)).hasSize(8).extracting(Run::attempt).containsOnly(1);
+			assertThat(this.steps.runs(large)).hasSize(5).extracting(Run::attempt).containsOnly(1);
 		}
 
 		@ParameterizedTest

@@ -69,6 +69,15 @@ class WorkflowDiagnosticsTests extends AbstractWorkflowTests {
 	}
 
 	@Test
+	void pausedTaskIsReportedAndIsNoProblem() {
+		this.hub.tasks("Jobs.Job").pause().join();
+		submit(5, new Job("held"));
+		assertThat(task("Jobs.Booking")).containsEntry("paused", false);
+		advance(70);
+		assertThat(task("Jobs.Job")).contains(entry("waiting", 5L), entry("paused", true), entry("stalled", false));
+	}
+
+	@Test
 	void deadTasksAreRetriedAcrossPages() {
 		this.steps.on("a", throwing(new Declined()));
 		submit(101, new Job("a"));

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -20,6 +21,8 @@ import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
 import io.processhub.diagnostics.Backlog;
 import io.processhub.diagnostics.TaskBacklog;
+import io.processhub.store.MessageStore;
+import io.processhub.store.WorkflowMessageStore;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.HubScheduler;
@@ -40,6 +43,8 @@ final class BacklogCounter {
 	private final Map<Range, Integer> visited = new HashMap<>();
 
 	private final Predicate<String> stuck;
+
+	private Set<String> paused = Set.of();
 
 	private boolean complete = true;
 
@@ -100,14 +105,23 @@ final class BacklogCounter {
 	}
 
 	/**
+	 * Read which of the counted tasks are paused. Blocks.
+	 */
+	void readPauses(MessageStore store, String hub) {
+		if (!this.tasks.isEmpty() && store instanceof WorkflowMessageStore workflows) {
+			this.paused = workflows.findPausedTasks(hub, this.tasks.keySet());
+		}
+	}
+
+	/**
 	 * Return the result.
 	 * @param scanned whether all scans have reached the end of the table
 	 * @param previous the last finished count, if there is one
 	 */
 	Backlog finish(boolean scanned, @Nullable BacklogCounter previous, HubScheduler clock) {
 		List<TaskBacklog> backlogs = new ArrayList<>();
-		this.tasks.forEach(
-				(name, task) -> backlogs.add(task.finish((previous != null) ? previous.tasks.get(name) : null, clock)));
+		this.tasks.forEach((name, task) -> backlogs
+			.add(task.finish((previous != null) ? previous.tasks.get(name) : null, this.paused.contains(name), clock)));
 		return new Backlog(this.groups.values()
 			.stream()
 			.sorted(Comparator.comparingLong((Backlog.Group group) -> -group.count())

@@ -96,6 +96,10 @@ public final class MessageGroups {
 					(before) -> scan(status, ScanPosition.START, PAGE, (store, message) -> counter.add(message))
 						.thenApply((all) -> before && all));
 		}
+		complete = complete.thenCompose((all) -> this.table.queryForCaller((store, hub) -> {
+			counter.readPauses(store, hub);
+			return all;
+		}));
 		return complete.handle((all, failure) -> {
 			if (failure != null) {
 				return new Backlog(List.of(), List.of(), false, ErrorText.message(FailureCode.unwrap(failure)));

@@ -101,12 +101,17 @@ final class TaskCounter {
 		this.capped.add(status);
 	}
 
-	TaskBacklog finish(@Nullable TaskCounter previous, HubScheduler clock) {
+	TaskBacklog finish(@Nullable TaskCounter previous, boolean paused, HubScheduler clock) {
+		if (paused) {
+			// The pause must not count as a stall after the task has been resumed
+			this.heads.clear();
+		}
 		Duration age = (this.waiting > 0) ? Duration.ofMillis(Math.max(0, clock.sharedTimeMillis() - this.oldestSentAt))
 				: null;
 		return new TaskBacklog(this.name, TaskType.PREFIX + this.name, this.waiting, this.delayed, this.retrying,
 				this.dead, Set.copyOf(this.capped), age,
-				(this.threshold != null) ? compare(previous, this.threshold, clock.nanoTime()) : null);
+				(this.threshold != null && !paused) ? compare(previous, this.threshold, clock.nanoTime()) : null,
+				paused);
 	}
 
 	private TaskBacklog.Progress compare(@Nullable TaskCounter previous, Duration threshold, long now) {

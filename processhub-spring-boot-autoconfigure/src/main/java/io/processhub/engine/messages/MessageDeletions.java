@@ -101,7 +101,7 @@ public final class MessageDeletions {
 		this.tracked.computeIfPresent(id, (key, entry) -> (--entry.references > 0) ? entry : null);
 	}
 
-	synchronized boolean isDeleted(long id) {
+	public synchronized boolean isDeleted(long id) {
 		Entry entry = this.tracked.get(id);
 		return entry != null && entry.deleted;
 	}

@@ -65,7 +65,7 @@ public final class MessageTable {
 		this.serializer = new DurableMessageSerializer(policy.codec().forHub(PeerVersions.CURRENT));
 	}
 
-	MessagePolicy policy() {
+	public MessagePolicy policy() {
 		return this.policy;
 	}
 
@@ -145,7 +145,7 @@ public final class MessageTable {
 	/**
 	 * Retry a change until it succeeds or the hub has stopped.
 	 */
-	CompletionStage<Boolean> changeWithRetries(BiConsumer<MessageStore, String> change) {
+	public CompletionStage<Boolean> changeWithRetries(BiConsumer<MessageStore, String> change) {
 		return changeWhenUnlocked(change)
 			.exceptionallyCompose((failure) -> retry(failure, () -> changeWithRetries(change)));
 	}
@@ -153,7 +153,7 @@ public final class MessageTable {
 	/**
 	 * Repeat a request that has failed after a backoff, unless the hub has stopped.
 	 */
-	<T> CompletionStage<T> retry(Throwable failure, Supplier<CompletionStage<T>> request) {
+	public <T> CompletionStage<T> retry(Throwable failure, Supplier<CompletionStage<T>> request) {
 		return this.closed ? CompletableFuture.failedStage(failure) : this.context.retry(BACKOFF, request);
 	}
 
@@ -183,7 +183,7 @@ public final class MessageTable {
 	 * Write the description of an error. If the database cannot store its characters, the
 	 * class name is written instead.
 	 */
-	static void writeError(String text, String className, Consumer<String> write) {
+	public static void writeError(String text, String className, Consumer<String> write) {
 		try {
 			write.accept(text.substring(0, Math.min(text.length(), MAX_ERROR_LENGTH)).replace('\0', ' '));
 		}

@@ -191,6 +191,10 @@ public final class ReceivedMessage implements DurableMessage {
 	}
 
 	private NewMessage failure(WorkflowHeader.Kind kind, Throwable error) {
+		if (error instanceof LostRunsException) {
+			return this.messages
+				.create(document().toOutcome(kind, WorkflowHeader.Result.unknown(ErrorText.message(error))));
+		}
 		return this.messages.create(document().toOutcome(kind,
 				new WorkflowHeader.Result(RedeliveryPolicy.exceptionTypes(error).map(Class::getName).toList(),
 						ErrorText.message(error), attempt())));
@@ -235,6 +239,9 @@ public final class ReceivedMessage implements DurableMessage {
 	 * permanently.
 	 */
 	@Nullable Duration delayAfter(Throwable error) {
+		if (error instanceof LostRunsException) {
+			return null;
+		}
 		RedeliveryPolicy policy = (error instanceof UnrecordedResultException) ? RedeliveryPolicy.DEFAULT
 				: this.method.redelivery();
 		Duration backoff = policy.delayAfter(attempt(), error, this.messages.table().policy());
@@ -258,7 +265,8 @@ public final class ReceivedMessage implements DurableMessage {
 	 * a failure while its successor handles the request.
 	 */
 	@Nullable CompletedMessage toFailed(Throwable error) {
-		MessageDocument parsed = this.document;
+		MessageDocument parsed = (this.document != null) ? this.document
+				: serializer().tryParse(this.stored.body()).orElse(null);
 		return (parsed != null && parsed.request() && parsed.header().expected().failure()
 				&& !(error instanceof UnrecordedResultException))
 						? new CompletedMessage(removal(), failure(WorkflowHeader.Kind.FAILURE, error), this.processId,

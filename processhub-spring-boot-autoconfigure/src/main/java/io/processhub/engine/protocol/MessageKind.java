@@ -206,7 +206,22 @@ public enum MessageKind {
 	 * Carries the ids of deleted durable messages; the reply confirms that the receiver
 	 * will not begin to handle them.
 	 */
-	DELETED;
+	DELETED,
+
+	/**
+	 * Grants tasks of a queue to the receiver; the reply lists its attempts of that
+	 * queue.
+	 */
+	GRANT,
+
+	/** Notifies a queue that the sender's last reply to a {@link #GRANT} is outdated. */
+	ATTEMPTS_CHANGED,
+
+	/**
+	 * Requests that the receiver read the paused tasks from the store before it starts
+	 * another task.
+	 */
+	PAUSES_CHANGED;
 
 	private static final MessageKind[] KINDS = values();
 

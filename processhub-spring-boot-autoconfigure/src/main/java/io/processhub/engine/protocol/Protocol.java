@@ -50,6 +50,12 @@ public final class Protocol {
 	 */
 	public static final int DELETIONS = 10;
 
+	/**
+	 * The first protocol version in which nodes run the tasks of remote queues and
+	 * respect pauses.
+	 */
+	public static final int TASK_GRANTS = 10;
+
 	private Protocol() {
 	}
 

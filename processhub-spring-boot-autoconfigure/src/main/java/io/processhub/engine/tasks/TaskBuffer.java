@@ -8,10 +8,11 @@ package io.processhub.engine.tasks;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +33,6 @@ final class TaskBuffer {
 	private static final long RESCAN_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private final Deque<StoredMessage> ready = new ArrayDeque<>();
-
-	/**
-	 * The ids of the tasks that are ready or running, or whose result is being stored.
-	 */
-	private final Set<Long> known = new HashSet<>();
 
 	private final TaskQueues owner;
 
@@ -66,13 +62,6 @@ final class TaskBuffer {
 		return this.ready.size();
 	}
 
-	/**
-	 * Return the number of tasks that have been taken and are not finished.
-	 */
-	int unfinished() {
-		return this.known.size() - this.ready.size();
-	}
-
 	boolean needsRead() {
 		return this.read == null && (this.notified || this.more);
 	}
@@ -81,7 +70,11 @@ final class TaskBuffer {
 		return this.read != null || needsRead() || !this.ready.isEmpty();
 	}
 
-	Read beginRead(int wanted, long now) {
+	/**
+	 * Begin a read.
+	 * @param unfinished the ids of the tasks that any node is running or recording
+	 */
+	Read beginRead(int wanted, long now, Stream<Long> unfinished) {
 		if (!this.more || (this.notified && this.foundAt != null && now - this.foundAt >= RESCAN_NANOS)) {
 			this.cursor = 0;
 			this.notified = false;
@@ -91,7 +84,9 @@ final class TaskBuffer {
 		// Copy the known ids now, because the read may still return a task that finishes
 		// in the meantime
 		this.read = new Read(this.cursor, wanted,
-				this.known.stream().filter((id) -> id > this.cursor).collect(Collectors.toSet()));
+				Stream.concat(unfinished, this.ready.stream().map(StoredMessage::id))
+					.filter((id) -> id > this.cursor)
+					.collect(Collectors.toSet()));
 		return this.read;
 	}
 
@@ -106,7 +101,7 @@ final class TaskBuffer {
 		this.more = result.more();
 		for (StoredMessage task : result.items()) {
 			this.cursor = task.id();
-			if (!finished.skipped().contains(task.id()) && this.known.add(task.id())) {
+			if (!finished.skipped().contains(task.id())) {
 				this.ready.add(task);
 				this.owner.account(task, 1);
 				this.foundAt = Objects.requireNonNullElse(this.foundAt, now);
@@ -114,12 +109,13 @@ final class TaskBuffer {
 		}
 	}
 
-	StoredMessage take() {
-		return this.ready.remove();
-	}
-
-	void finish(StoredMessage task) {
-		this.known.remove(task.id());
+	/**
+	 * Pass the next task to a receiver. A deletion of the task stays known until the
+	 * receiver returns.
+	 */
+	void take(Consumer<StoredMessage> receiver) {
+		StoredMessage task = this.ready.remove();
+		receiver.accept(task);
 		this.owner.account(task, -1);
 	}
 
@@ -128,7 +124,7 @@ final class TaskBuffer {
 	 */
 	void clear() {
 		while (!this.ready.isEmpty()) {
-			finish(take());
+			this.owner.account(this.ready.remove(), -1);
 		}
 		this.read = null;
 		this.more = false;

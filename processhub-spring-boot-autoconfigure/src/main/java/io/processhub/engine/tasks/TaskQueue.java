@@ -6,55 +6,50 @@
 package io.processhub.engine.tasks;
 
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.engine.messages.ReceivedMessage;
 import io.processhub.store.StoredMessage;
-import io.processhub.supervisor.DurableDelivery;
 import io.processhub.supervisor.ProcessHold;
-import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.definition.TaskPacer;
 import io.processhub.time.Backoff;
 
 /**
- * Starts the tasks of one queue within its limits. The queue {@linkplain ProcessHold
- * holds} its process while tasks are unfinished, so another node cannot start tasks until
- * these have ended or this node is declared dead. Guarded by the monitor of the
- * {@link TaskQueues}.
+ * Grants the attempts of one queue to this and other nodes, within the limits of the
+ * task. A queue that continues the work of another instance first <em>surveys</em> all
+ * nodes for running attempts, so a move neither waits for attempts nor interrupts them.
+ * Guarded by the monitor of the {@link TaskQueues}.
  */
 final class TaskQueue {
 
 	private static final int PREFETCH = 128;
 
 	/**
-	 * The number of ended tasks whose results may wait for the store. These tasks would
-	 * run again after a crash.
-	 */
-	private static final int MAX_UNRECORDED = 128;
-
-	/**
 	 * The delay before retrying a process that is starting or moving.
 	 */
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(25));
-
-	private final Set<TaskExecution> running = new LinkedHashSet<>();
 
 	private final TaskBuffer buffer;
 
 	private final TaskEnvironment environment;
 
+	private final TaskWorker local;
+
+	private final RemoteWorkers remote;
+
 	private @Nullable ProcessHold hold;
 
 	/**
-	 * The epoch of the process under which the buffer was filled.
+	 * Whether the interval of the rate must count from the time at which the last attempt
+	 * is known to have begun.
 	 */
-	private long epoch;
+	private boolean startUnconfirmed;
 
 	private boolean timerSet;
+
+	private boolean closed;
 
 	private final String id;
 
@@ -65,6 +60,12 @@ final class TaskQueue {
 		this.owner = owner;
 		this.environment = owner.environment;
 		this.buffer = new TaskBuffer(owner);
+		this.local = owner.worker;
+		this.remote = new RemoteWorkers(this, owner);
+	}
+
+	String id() {
+		return this.id;
 	}
 
 	void onTasksWaiting() {
@@ -72,27 +73,62 @@ final class TaskQueue {
 		advance();
 	}
 
+	void requestReport(String node) {
+		update(this.remote.on(node)::requestReport);
+	}
+
+	/**
+	 * Discard the prefetched tasks, because other nodes may run them or have returned
+	 * earlier ones.
+	 */
+	void readAgain() {
+		this.buffer.clear();
+		this.buffer.onNotified();
+	}
+
 	/**
 	 * Start and read as many tasks as the limits allow.
 	 */
 	void advance() {
-		TaskPacer pacer = this.buffer.hasWork() ? acquire() : null;
-		if (pacer != null) {
-			while (this.buffer.size() > 0 && mayStart(pacer)) {
-				pacer.recordStart(this.environment.context().scheduler());
-				start(this.buffer.take());
-			}
-			read(pacer);
+		if (this.closed) {
+			return;
 		}
-		if (this.buffer.unfinished() == 0) {
-			if (this.hold != null) {
-				this.hold.release();
-				this.hold = null;
-			}
-			if (!this.buffer.hasWork()) {
-				this.owner.remove(this.id, this);
+		if ((!this.environment.supervisor().contains(this.id) && !mustAwaitAttempts())
+				|| this.environment.messages().table().isClosed()) {
+			close();
+			return;
+		}
+		this.remote.removeDeparted();
+		TaskPacer pacer = acquire();
+		if (pacer != null && !this.remote.anyMatch(RemoteWorker::isSurveying)) {
+			confirmStart(pacer);
+			if (this.owner.mayStart()) {
+				grant(pacer);
+				read(pacer);
 			}
 		}
+		if (pacer != null || mustAwaitAttempts()) {
+			this.remote.forEach(RemoteWorker::flush);
+		}
+		if (!hasAttempts() && !this.buffer.hasWork()) {
+			close();
+		}
+		else if (!hasAttempts() || (pacer == null && !mustAwaitAttempts())) {
+			release();
+		}
+	}
+
+	private boolean hasAttempts() {
+		return !this.local.unfinished(this.id).isEmpty() || this.remote.anyMatch(RemoteWorker::mayHaveAttempts);
+	}
+
+	/**
+	 * Return whether a move or a stop of the process must wait for the attempts, because
+	 * its successor might not survey them.
+	 */
+	private boolean mustAwaitAttempts() {
+		return this.hold != null && !this.hold.isLost() && hasAttempts()
+				&& (this.hold.isStopped() || !this.owner.cluster.supportsGrants());
 	}
 
 	/**
@@ -100,55 +136,100 @@ final class TaskQueue {
 	 * @return its instance, or {@code null} if no task may start now
 	 */
 	private @Nullable TaskPacer acquire() {
-		ProcessSupervisor supervisor = this.environment.supervisor();
 		if (this.hold == null || this.hold.isLost()) {
-			this.hold = supervisor.hold(this.id, () -> update(() -> this.running.forEach(TaskExecution::interrupt)),
-					() -> this.owner.onTasksWaiting(this.id));
+			this.hold = this.environment.supervisor()
+				.hold(this.id, () -> update(this::interrupt), () -> this.owner.ifBusy(this.id, TaskQueue::advance));
 		}
 		ProcessHold current = this.hold;
 		if (current == null || !current.allowsWork()) {
-			this.buffer.clear();
-			if (supervisor.contains(this.id) && !this.environment.messages().table().isClosed()) {
-				this.buffer.onNotified();
-				advanceAfter(this.environment.context().delay(BACKOFF));
-			}
+			readAgain();
+			advanceAfter(this.environment.context().delay(BACKOFF));
 			return null;
 		}
-		if (current.epoch() != this.epoch) {
-			this.epoch = current.epoch();
-			this.buffer.clear();
-			this.buffer.onNotified();
+		TaskPacer pacer = (TaskPacer) current.instance();
+		if (pacer.enterEpoch(current.epoch())) {
+			readAgain();
+			// A queue is also created anew if its directory record was lost with a node
+			if (pacer.isContinued() || this.owner.haveNodesChangedRecently()) {
+				this.owner.cluster.peers().forEach((node) -> this.remote.on(node).survey());
+			}
 		}
-		return (TaskPacer) current.instance();
+		return pacer;
 	}
 
-	private boolean mayStart(TaskPacer pacer) {
-		if (this.running.size() >= this.owner.type.concurrency()
-				|| this.buffer.unfinished() - this.running.size() >= MAX_UNRECORDED) {
-			return false;
+	private void interrupt() {
+		if (mustAwaitAttempts()) {
+			this.local.interrupt(this.id);
+			this.remote.forEach(RemoteWorker::interrupt);
+		}
+	}
+
+	private void release() {
+		ProcessHold current = this.hold;
+		this.hold = null;
+		if (current != null) {
+			current.release();
+		}
+	}
+
+	private void close() {
+		this.closed = true;
+		this.buffer.clear();
+		this.owner.remove(this.id, this);
+		release();
+	}
+
+	private void grant(TaskPacer pacer) {
+		while (this.buffer.size() > 0) {
+			Consumer<StoredMessage> worker = nextWorker(pacer);
+			if (worker == null) {
+				return;
+			}
+			this.buffer.take((task) -> {
+				if (!this.environment.messages().deletions().isDeleted(task.id())) {
+					pacer.recordStart(this.environment.context().scheduler());
+					worker.accept(task);
+				}
+			});
+			confirmStart(pacer);
+		}
+	}
+
+	/**
+	 * Keep the delay of a grant or of a recorded start from shortening the next interval.
+	 */
+	private void confirmStart(TaskPacer pacer) {
+		boolean starting = !this.owner.type.interval().isZero()
+				&& (this.local.isStarting(this.id) || this.remote.anyMatch(RemoteWorker::isStarting));
+		if (this.startUnconfirmed && !starting) {
+			pacer.confirmStart(this.environment.context().scheduler());
+		}
+		this.startUnconfirmed = starting;
+	}
+
+	/**
+	 * Return the receiver of the next task, or {@code null} if no task may start now.
+	 * Long tasks go to the node that has the fewest attempts of this queue, and to this
+	 * node in case of a tie.
+	 */
+	private @Nullable Consumer<StoredMessage> nextWorker(TaskPacer pacer) {
+		int here = this.local.running(this.id);
+		if (here + this.remote.running() >= this.owner.type.concurrency() || this.startUnconfirmed
+				|| this.local.unrecorded(this.id) >= TaskWorker.MAX_UNRECORDED) {
+			return null;
 		}
 		long delay = pacer.delay(this.environment.context().scheduler());
 		if (delay > 0) {
 			advanceAfter(Duration.ofNanos(delay));
-			return false;
+			return null;
 		}
-		return this.owner.hasCapacityFor(this, this.running.isEmpty());
-	}
-
-	private void start(StoredMessage task) {
-		ReceivedMessage message = new ReceivedMessage(this.environment.messages(), this.id, 0, task,
-				this.owner.type.handlers());
-		TaskExecution execution = this.owner.runner.prepare(message);
-		this.running.add(execution);
-		CompletionStage<DurableDelivery.Result> ended = execution.result()
-			.whenComplete((result, failure) -> update(() -> this.running.remove(execution)));
-		this.environment.results().record(message, ended).whenComplete((recorded, failure) -> update(() -> {
-			this.buffer.finish(task);
-			if (Boolean.FALSE.equals(recorded)) {
-				this.buffer.onNotified();
-			}
-		}));
-		execution.start();
+		boolean fitsHere = this.owner.hasCapacityFor(this, here == 0);
+		RemoteWorker other = ((fitsHere && here == 0) || this.local.areTasksShort(this.id)) ? null
+				: this.remote.leastBusy(fitsHere ? here : Integer.MAX_VALUE);
+		if (other != null) {
+			return other.isReady() ? other::grant : null;
+		}
+		return fitsHere ? (task) -> this.local.start(this.id, task) : null;
 	}
 
 	private void read(TaskPacer pacer) {
@@ -157,7 +238,8 @@ final class TaskQueue {
 			return;
 		}
 		this.owner.reads.acquire();
-		TaskBuffer.Read read = this.buffer.beginRead(wanted, now());
+		TaskBuffer.Read read = this.buffer.beginRead(wanted, now(),
+				Stream.concat(this.local.unfinished(this.id).stream(), this.remote.unfinished()));
 		this.environment.messages()
 			.taskReader()
 			.read(this.id, read.after(), read.limit())
@@ -177,7 +259,7 @@ final class TaskQueue {
 		if (prefetch > 0 && this.owner.mayPrefetch()) {
 			return (this.buffer.size() <= prefetch / 2) ? (int) prefetch : 0;
 		}
-		return (this.buffer.size() == 0 && mayStart(pacer)) ? 1 : 0;
+		return (this.buffer.size() == 0 && nextWorker(pacer) != null) ? 1 : 0;
 	}
 
 	private void advanceAfter(Duration delay) {
@@ -187,7 +269,7 @@ final class TaskQueue {
 		}
 	}
 
-	private void update(Runnable change) {
+	void update(Runnable change) {
 		synchronized (this.owner) {
 			change.run();
 			advance();

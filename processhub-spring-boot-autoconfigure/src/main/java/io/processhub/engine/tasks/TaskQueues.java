@@ -5,14 +5,19 @@
 
 package io.processhub.engine.tasks;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import io.processhub.engine.messages.ReadBudget;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.definition.TaskType;
+import io.processhub.time.HubScheduler.Cancellable;
 
 /**
  * The busy queues of one task on this node. They share threads, reads and memory, so that
@@ -25,11 +30,23 @@ final class TaskQueues {
 
 	private static final long MAX_PREFETCHED_BYTES = 4 << 20;
 
+	private static final int MAX_REQUESTS_PER_NODE = 64;
+
+	private static final long RECENT_NANOS = Duration.ofMinutes(1).toNanos();
+
 	final TaskType type;
 
 	final TaskEnvironment environment;
 
 	final TaskRunner runner;
+
+	final TaskWorker worker;
+
+	final TaskCluster cluster;
+
+	final LostRuns lostRuns;
+
+	private final TaskPauses pauses;
 
 	private final Set<TaskQueue> waitingForCapacity = new LinkedHashSet<>();
 
@@ -37,16 +54,94 @@ final class TaskQueues {
 
 	private final Map<String, TaskQueue> queues = new HashMap<>();
 
+	private final Map<String, Permits> requestsByNode = new HashMap<>();
+
 	private long bytes;
 
-	TaskQueues(TaskType type, TaskEnvironment environment) {
+	private long nodesChangedAt;
+
+	private boolean closed;
+
+	TaskQueues(TaskType type, TaskEnvironment environment, TaskCluster cluster, TaskPauses pauses, LostRuns lostRuns) {
+		this.cluster = cluster;
+		this.pauses = pauses;
+		this.lostRuns = lostRuns;
 		this.type = type;
 		this.environment = environment;
 		this.runner = new TaskRunner(type, environment, this::onCapacity);
+		this.worker = new TaskWorker(this);
+		this.nodesChangedAt = environment.context().now();
 	}
 
 	synchronized void onTasksWaiting(String id) {
 		this.queues.computeIfAbsent(id, (key) -> new TaskQueue(id, this)).onTasksWaiting();
+	}
+
+	synchronized void locked(Runnable action) {
+		action.run();
+	}
+
+	synchronized void ifBusy(String id, Consumer<TaskQueue> action) {
+		TaskQueue queue = this.queues.get(id);
+		if (queue != null) {
+			action.accept(queue);
+		}
+	}
+
+	synchronized void advanceAll() {
+		List.copyOf(this.queues.values()).forEach(TaskQueue::advance);
+	}
+
+	/**
+	 * Handle a change of the nodes.
+	 * @param joined the new nodes, which may return from a partition with running
+	 * attempts
+	 */
+	synchronized void onNodesChanged(List<String> joined) {
+		this.requestsByNode.keySet().removeIf((node) -> this.cluster.member(node) == null);
+		this.nodesChangedAt = this.environment.context().now();
+		List.copyOf(this.queues.values()).forEach((queue) -> joined.forEach(queue::requestReport));
+		advanceAll();
+	}
+
+	/**
+	 * Return the permits that keep many queues from flooding a node with requests.
+	 */
+	Permits requestsTo(String node) {
+		return this.requestsByNode.computeIfAbsent(node, (key) -> new Permits(MAX_REQUESTS_PER_NODE));
+	}
+
+	boolean haveNodesChangedRecently() {
+		return this.environment.context().now() - this.nodesChangedAt < RECENT_NANOS;
+	}
+
+	/**
+	 * Return whether the queues may start attempts.
+	 */
+	boolean mayStart() {
+		return !this.closed && this.lostRuns.isReady() && this.pauses.allowsStart(this.type.name());
+	}
+
+	/**
+	 * Return whether an attempt may begin although this node does not hold its queue.
+	 */
+	boolean mayRunHere() {
+		return mayStart() && !this.environment.supervisor().isStalled() && this.cluster.readiness().mayAct();
+	}
+
+	synchronized void close() {
+		this.closed = true;
+	}
+
+	/**
+	 * Wait for the current attempts of this node, and interrupt them after a timeout.
+	 */
+	synchronized CompletableFuture<Void> drain(Duration timeout) {
+		List<LocalAttempt> attempts = this.worker.attempts();
+		Cancellable timer = this.environment.context()
+			.later(timeout, () -> locked(() -> attempts.forEach(LocalAttempt::interrupt)));
+		return CompletableFuture.allOf(attempts.stream().map((each) -> each.finished).toArray(CompletableFuture[]::new))
+			.thenRunAsync(timer::cancel, this.environment.context().background());
 	}
 
 	/**
@@ -55,15 +150,15 @@ final class TaskQueues {
 	 * @param idle whether the queue has no running task
 	 */
 	boolean hasCapacityFor(TaskQueue queue, boolean idle) {
-		boolean available = this.runner.capacity(idle) > 0;
+		boolean available = this.worker.capacity(idle) > 0;
 		if (!available) {
 			this.waitingForCapacity.add(queue);
 		}
 		return available;
 	}
 
-	private synchronized void onCapacity() {
-		for (int turns = this.waitingForCapacity.size(); turns > 0 && this.runner.capacity(true) > 0; turns--) {
+	synchronized void onCapacity() {
+		for (int turns = this.waitingForCapacity.size(); turns > 0 && this.worker.capacity(true) > 0; turns--) {
 			TaskQueue next = this.waitingForCapacity.iterator().next();
 			this.waitingForCapacity.remove(next);
 			next.advance();

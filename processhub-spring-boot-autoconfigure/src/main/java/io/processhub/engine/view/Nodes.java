@@ -239,6 +239,14 @@ public final class Nodes {
 	}
 
 	/**
+	 * Return the newest protocol version of a node, or that of this node if the node is
+	 * not present.
+	 */
+	public synchronized int protocolOf(String nodeId) {
+		return this.known.getOrDefault(this.cluster.member(nodeId), this.self).protocol();
+	}
+
+	/**
 	 * Return whether a node was once present and has since departed.
 	 */
 	public synchronized boolean isDeparted(String nodeId) {

@@ -5,22 +5,26 @@
 
 package io.processhub.store.jdbc;
 
+import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.SqlParameterValue;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
@@ -59,6 +63,8 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	private final DueMessages due;
 
+	private final PausedTasks pauses;
+
 	private final LockTimeouts locks;
 
 	private final JdbcTemplate jdbc;
@@ -91,6 +97,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 		this.queues = new MessageQueues(jdbc, table);
 		this.access = new IndexedAccess(transaction);
 		this.due = new DueMessages(jdbc, this.access, table);
+		this.pauses = new PausedTasks(jdbc, this.access, table);
 		this.locks = transaction.locks();
 		this.settled = new SettledIds(jdbc, table);
 	}
@@ -296,6 +303,35 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	@Override
 	public boolean cancelsTimeouts() {
 		return true;
+	}
+
+	@Override
+	public boolean setTaskPaused(String hub, String task, boolean paused) {
+		if (paused) {
+			this.pauses.add(hub, task);
+		}
+		else {
+			this.pauses.remove(hub, task);
+		}
+		return true;
+	}
+
+	@Override
+	public Set<String> findPausedTasks(String hub, Set<String> tasks) {
+		return this.pauses.find(hub, tasks);
+	}
+
+	@Override
+	public long lastMessageId() {
+		return this.access.read(() -> Objects
+			.requireNonNullElse(this.jdbc.queryForObject("SELECT MAX(ID) FROM " + this.table, Long.class), 0L));
+	}
+
+	@Override
+	public void replaceError(String hub, long id, @Nullable String error) {
+		change(hub, id, () -> this.jdbc.update(
+				"UPDATE " + this.table + " SET LAST_ERROR = ? WHERE ID = ?" + AND_PHASE + "= " + MessageRows.WAITING,
+				new SqlParameterValue(Types.VARCHAR, error), id));
 	}
 
 	@Override

@@ -37,6 +37,8 @@ public final class TaskPacer implements ProcessLifecycle, HandoverAware<Long> {
 
 	private boolean continued;
 
+	private @Nullable Long epoch;
+
 	private @Nullable Long nextStart;
 
 	/**
@@ -57,6 +59,25 @@ public final class TaskPacer implements ProcessLifecycle, HandoverAware<Long> {
 			// A failover may restore the outdated time of an earlier move
 			this.lastStartMillis = 0;
 		}
+	}
+
+	/**
+	 * Record the epoch under which this instance works, and return whether it is new.
+	 */
+	public boolean enterEpoch(long current) {
+		if (this.epoch != null && this.epoch == current) {
+			return false;
+		}
+		this.continued |= this.epoch != null;
+		this.epoch = current;
+		return true;
+	}
+
+	/**
+	 * Return whether another instance of the queue may have started tasks.
+	 */
+	public boolean isContinued() {
+		return this.continued;
 	}
 
 	/**
@@ -81,6 +102,14 @@ public final class TaskPacer implements ProcessLifecycle, HandoverAware<Long> {
 		long now = time.nanoTime();
 		this.nextStart = now + Math.max(Objects.requireNonNullElse(this.nextStart, now) - now, -TOLERANCE_NANOS)
 				+ this.interval;
+		this.lastStartMillis = time.currentTimeMillis();
+	}
+
+	/**
+	 * Record that the last task may have begun only now.
+	 */
+	public void confirmStart(HubScheduler time) {
+		this.nextStart = time.nanoTime() + Math.max(delay(time), this.interval - TOLERANCE_NANOS);
 		this.lastStartMillis = time.currentTimeMillis();
 	}
 

@@ -28,7 +28,8 @@ import io.processhub.supervisor.handler.MessageTypes;
 /**
  * A {@code @HubTask} method. Waiting tasks are the durable messages of a built-in
  * on-demand process, the <em>queue</em>. There is one queue for each key. The node that
- * runs a queue runs its tasks, so the limits need neither leases nor shared counters.
+ * runs a queue grants its attempts, so the limits need neither leases nor shared
+ * counters.
  *
  * @param name the name under which the tasks are stored
  * @param argumentType the type of the method's first parameter

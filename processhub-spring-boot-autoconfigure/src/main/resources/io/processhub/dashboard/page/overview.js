@@ -170,7 +170,7 @@ function taskBacklogs(tasks, methods, seconds) {
 		const size = (status) => task.capped.includes(status) ? `${count(task[status])}+` : (task[status] > 0 ? count(task[status]) : quiet("0"));
 		const handled = methods.find(({ type }) => type === task.type)?.history.handled;
 		return { className: task.dead > 0 ? "critical" : (task.stalled ? "warning" : ""), cells: [
-			[element("strong", {}, task.name), task.stalled ? " (stalled)" : null],
+			[element("strong", {}, task.name), task.stalled ? " (stalled)" : null, task.paused ? " (paused)" : null],
 			...["waiting", "delayed", "retrying", "dead"].map(size), task.waiting > 0 ? period(task.oldestAgeMillis) : "–",
 			figure(amount(task.attemptsPerSecond), handled ? bars(handled, "rate", (most) => `${amount(most / seconds)} per second`) : null)] };
 	};

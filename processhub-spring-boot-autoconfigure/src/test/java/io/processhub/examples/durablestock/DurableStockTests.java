@@ -118,6 +118,17 @@ class DurableStockTests {
 	}
 
 	@Test
+	void pausedTasksRunAfterTheyAreResumed() {
+		this.hub.tasks("SendInvoice").pause().join();
+		this.hub.submit(new SendInvoice("acme", 9)).join();
+		this.time.advance(Duration.ofSeconds(3));
+		verifyNoMoreInteractions(this.mailer);
+		this.hub.tasks("SendInvoice").resume().join();
+		this.time.advance(Duration.ZERO);
+		verify(this.mailer).send(eq(new SendInvoice("acme", 9)), any());
+	}
+
+	@Test
 	void eachTenantHasItsOwnRate() {
 		this.jdbc.execute("CREATE TABLE EXPORTS (TENANT VARCHAR(20), ATTEMPT INT)");
 		List.of("acme", "acme", "globex").forEach((tenant) -> this.hub.submit(new ExportTasks.Export(tenant)).join());

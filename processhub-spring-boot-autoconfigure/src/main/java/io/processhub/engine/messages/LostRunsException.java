@@ -1,0 +1,19 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.messages;
+
+/**
+ * The permanent failure of a task whose node has failed each time that the task ran.
+ */
+@SuppressWarnings("serial")
+public final class LostRunsException extends RuntimeException {
+
+	public LostRunsException(int runs) {
+		super("%d runs of the task in a row were lost with their node. The task may crash the JVM, for example by exhausting its memory"
+			.formatted(runs), null, false, false);
+	}
+
+}

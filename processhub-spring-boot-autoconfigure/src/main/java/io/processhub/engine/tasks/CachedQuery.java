@@ -1,0 +1,103 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.tasks;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.engine.messages.MessageTable;
+import io.processhub.engine.support.CoalescingTask;
+import io.processhub.engine.support.HubContext;
+import io.processhub.store.WorkflowMessageStore;
+import io.processhub.time.Backoff;
+
+/**
+ * The last result of a query of the store, which is repeated only on request.
+ * Thread-safe.
+ *
+ * @param <T> the type of the result
+ */
+final class CachedQuery<T> {
+
+	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
+
+	private final CoalescingTask loading;
+
+	private volatile @Nullable T value;
+
+	private long invalidations;
+
+	private final HubContext context;
+
+	private final MessageTable table;
+
+	private final Function<WorkflowMessageStore, T> query;
+
+	private final Runnable onChange;
+
+	CachedQuery(TaskEnvironment environment, Function<WorkflowMessageStore, T> query, Runnable onChange) {
+		this.context = environment.context();
+		this.table = environment.messages().table();
+		this.query = query;
+		this.onChange = onChange;
+		this.loading = new CoalescingTask(this.context.background(), "Reading the status of tasks", this::load);
+	}
+
+	/**
+	 * Return the result, or {@code null} if there has been none since the last
+	 * invalidation.
+	 */
+	@Nullable T get() {
+		return this.value;
+	}
+
+	/**
+	 * Discard the result, and repeat the query until it succeeds.
+	 */
+	void invalidate() {
+		synchronized (this) {
+			this.invalidations++;
+			this.value = null;
+		}
+		refresh();
+	}
+
+	/**
+	 * Repeat the query, and keep the old result in the meantime.
+	 */
+	void refresh() {
+		this.loading.trigger();
+	}
+
+	private CompletionStage<Void> load() {
+		if (this.table.isClosed()) {
+			return CompletableFuture.completedStage(null);
+		}
+		long before = invalidations();
+		return this.table.query((store, hub) -> this.query.apply(this.table.workflows())).thenAcceptAsync((result) -> {
+			if (update(result, before)) {
+				this.onChange.run();
+			}
+		}, this.context.background()).exceptionallyCompose((failure) -> this.context.retry(BACKOFF, this::load));
+	}
+
+	private synchronized long invalidations() {
+		return this.invalidations;
+	}
+
+	private synchronized boolean update(T result, long expectedInvalidations) {
+		if (this.invalidations != expectedInvalidations || result.equals(this.value)) {
+			return false;
+		}
+		this.value = result;
+		return true;
+	}
+
+}

@@ -1,0 +1,81 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine;
+
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageStatus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for tasks whose nodes crash.
+ */
+class LostRunTests extends AbstractTaskQueueTests {
+
+	private static final String KILLER = "a/1";
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 3 })
+	void taskThatKeepsCrashingNodesIsTheOnlyDeadLetter(int nodes) {
+		Member first = IntStream.range(0, nodes).mapToObj((i) -> join("m" + i)).toList().get(0);
+		submit(first, "a", 5);
+		submit(first, "b", 2);
+		for (int step = 0; step < 30 && !messages(MessageStatus.WAITING).isEmpty(); step++) {
+			Optional<Run> killer = running().stream().filter((run) -> run.task().equals(KILLER)).findFirst();
+			if (killer.isPresent()) {
+				this.cluster.kill(killer.get().member());
+				join("n" + step);
+			}
+			else {
+				running().forEach(Run::end);
+			}
+			advance(15);
+		}
+		assertThat(this.runs).filteredOn((run) -> run.task().equals(KILLER)).hasSize(4);
+		assertThat(this.runs).filteredOn((run) -> run.result().isDone()).hasSize(6);
+		assertThat(messages(MessageStatus.FAILED)).singleElement()
+			.extracting(MessageInfo::error)
+			.asString()
+			.contains("lost with their node");
+	}
+
+	@Test
+	void singleCrashDoesNotReduceTheConcurrency() {
+		submit(join("m1"), "a", 10);
+		this.cluster.kill(owner());
+		join("m2");
+		advance(2);
+		assertThat(running()).hasSize(CONCURRENCY);
+	}
+
+	@Test
+	void runsThatAShutdownInterruptsAreNotCounted() {
+		submit(join("m"), "a", 1);
+		for (int i = 0; i < 5; i++) {
+			this.cluster.leave(owner());
+			join("m" + i);
+			advance(2);
+		}
+		assertThat(running()).hasSize(1);
+		assertThat(messages(MessageStatus.WAITING)).extracting(MessageInfo::error)
+			.containsExactly("Starts without a result: 1");
+	}
+
+	@Test
+	void startOfANewTaskIsNotRecorded() {
+		submit(join("m1"), "a", 1);
+		assertThat(running()).hasSize(1);
+		assertThat(messages(MessageStatus.WAITING)).singleElement().extracting(MessageInfo::error).isNull();
+	}
+
+}
