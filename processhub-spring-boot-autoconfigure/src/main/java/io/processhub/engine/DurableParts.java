@@ -24,6 +24,7 @@ import io.processhub.engine.messages.MessageWriter;
 import io.processhub.engine.messages.ProcessEraser;
 import io.processhub.engine.messages.RequestSender;
 import io.processhub.engine.messages.WorkflowMessages;
+import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.routing.ProcessCreator;
 import io.processhub.engine.rows.StoreRequests;
 import io.processhub.engine.support.HubContext;
@@ -45,7 +46,8 @@ final class DurableParts {
 		HubContext context = hub.context;
 		HubEnginePorts ports = hub.ports;
 		MessageDeletions deletions = new MessageDeletions(context, table, hub.nodes, hub.requests);
-		WorkflowMessages messages = new WorkflowMessages(context, table, deletions, () -> hub.messages().notifier());
+		WorkflowMessages messages = new WorkflowMessages(context, table, deletions,
+				() -> hub.nodes.cluster().protocol() < Protocol.REQUEST_OUTCOMES, () -> hub.messages().notifier());
 		MessageWriter writer = new MessageWriter(context, table);
 		MessageResults results = new MessageResults(context, messages, writer, ports.monitor());
 		TaskDispatcher tasks = new TaskDispatcher(

@@ -271,7 +271,8 @@ public interface ProcessContext {
 	 * method
 	 * @throws IllegalStateException unless called on the thread of a handler that may
 	 * change the state of a process with {@code durable = STORE}, or if the process
-	 * already has 1,000 open requests and reminders
+	 * already has 100,000 open requests. In the latter case, the current message fails
+	 * and all its changes are discarded
 	 * @throws io.processhub.MessageSerializationException if the request cannot be stored
 	 * as JSON
 	 */
@@ -281,9 +282,9 @@ public interface ProcessContext {
 
 	/**
 	 * Send a {@linkplain #request(String, Object) request} with a timeout. When the
-	 * timeout elapses, the {@code @OnFailure} method is called with an
-	 * {@linkplain RequestFailure#isOutcomeUnknown() unknown outcome}. The request is not
-	 * cancelled, and a late reply is still delivered.
+	 * timeout elapses before a reply has been stored, the {@code @OnFailure} method is
+	 * called with an {@linkplain RequestFailure#isOutcomeUnknown() unknown outcome}. The
+	 * request is not cancelled, and a late reply is still delivered.
 	 * @param id the id of the recipient
 	 * @param message the request
 	 * @param timeout how long to wait for the reply

@@ -57,7 +57,8 @@ public final class RequestFailure {
 
 	/**
 	 * Return whether the request may have succeeded, or may still succeed. That is the
-	 * case after a timeout, and after the request has been deleted.
+	 * case after a timeout, after the request has been deleted, and if the reply cannot
+	 * be stored.
 	 * @return {@code false} if the last attempt has thrown an exception
 	 */
 	public boolean isOutcomeUnknown() {

@@ -13,15 +13,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request whose final outcome the requester has not handled yet. An open request is
- * persisted as a reminder that never fires. It is therefore committed and rolled back
- * with the state, ends with its process, and is preserved by nodes of earlier releases.
+ * A request whose final outcome the requester has not handled yet.
  *
  * @param id the id of the request
  * @param name the class name of the request, without the package
  * @param recipient the id of the receiving process or task queue
  * @param sentAt when the request was made
  * @param failureReported whether an unknown outcome has been reported to the requester
+ * @see OpenRequests
  */
 public record OpenRequest(String id, String name, String recipient, Instant sentAt, boolean failureReported) {
 
@@ -34,14 +33,11 @@ public record OpenRequest(String id, String name, String recipient, Instant sent
 
 	private static final byte[] EMPTY_STRING = { '"', '"' };
 
-	public static boolean isReminderName(String name) {
+	static boolean isReminderName(String name) {
 		return name.startsWith(PREFIX);
 	}
 
-	/**
-	 * Return the open requests of a process, oldest first.
-	 */
-	public static List<OpenRequest> all(Reminders reminders) {
+	static List<OpenRequest> listed(Reminders reminders) {
 		return reminders.byName()
 			.entrySet()
 			.stream()
@@ -50,7 +46,7 @@ public record OpenRequest(String id, String name, String recipient, Instant sent
 			.toList();
 	}
 
-	public static @Nullable OpenRequest find(Reminders reminders, String id) {
+	static @Nullable OpenRequest find(Reminders reminders, String id) {
 		Reminder reminder = reminders.get(PREFIX + id);
 		return (reminder != null) ? of(id, reminder) : null;
 	}
@@ -65,11 +61,11 @@ public record OpenRequest(String id, String name, String recipient, Instant sent
 		return new OpenRequest(this.id, this.name, this.recipient, this.sentAt, true);
 	}
 
-	public String reminderName() {
+	String reminderName() {
 		return PREFIX + this.id;
 	}
 
-	public Reminder toReminder() {
+	Reminder toReminder() {
 		return new Reminder(NEVER.toEpochMilli(), 0, null, null, -1, String.class.getName(), EMPTY_STRING, -1,
 				this.sentAt.toEpochMilli(), this.failureReported ? 1 : 0,
 				new TreeMap<>(Map.of("name", this.name, "recipient", this.recipient)));

@@ -45,8 +45,20 @@ public record Reminders(Map<String, Reminder> byName) {
 		return this.byName.isEmpty();
 	}
 
+	boolean hasNumberedRequests() {
+		return this.byName.containsKey(NumberedRequests.REMINDER_NAME);
+	}
+
+	/**
+	 * Return whether the named reminder has a serialized message.
+	 */
+	public static boolean hasMessage(String name) {
+		return !name.equals(NumberedRequests.REMINDER_NAME);
+	}
+
 	/**
 	 * Return a copy in which the named reminder is set, or removed if it is {@code null}.
+	 * Open requests are numbered if that is necessary to make room.
 	 */
 	public Reminders with(String name, @Nullable Reminder reminder) {
 		Map<String, Reminder> changed = new LinkedHashMap<>(this.byName);
@@ -56,9 +68,11 @@ public record Reminders(Map<String, Reminder> byName) {
 		else {
 			changed.remove(name);
 		}
-		Assert.state(changed.size() <= CAPACITY,
-				() -> "A process can have %d reminders at most, including failed reminders and open requests"
-					.formatted(CAPACITY));
+		if (changed.size() > CAPACITY + (changed.containsKey(NumberedRequests.REMINDER_NAME) ? 1 : 0)) {
+			Assert.state(changed.keySet().stream().anyMatch(OpenRequest::isReminderName),
+					() -> "A process can have %d reminders at most, including failed reminders".formatted(CAPACITY));
+			return new OpenRequests(new Reminders(changed)).numberAll();
+		}
 		return changed.isEmpty() ? NONE : new Reminders(Collections.unmodifiableMap(changed));
 	}
 

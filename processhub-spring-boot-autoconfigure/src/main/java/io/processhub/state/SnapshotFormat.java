@@ -5,6 +5,7 @@
 
 package io.processhub.state;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -35,6 +36,10 @@ import io.processhub.wire.WireWriter;
  * control character. A node that does not save the process type in the store marks its
  * JSON with a leading space. Nodes of the earlier release {@code 96ec812d} do not know
  * that marker, and skip it as white space.
+ * <p>
+ * If a snapshot has {@link NumberedRequests}, its version is raised by one billion. A
+ * node of release {@code 841127b0}, which would discard their outcomes, then refuses the
+ * state and leaves the process to other nodes.
  */
 public final class SnapshotFormat {
 
@@ -45,6 +50,11 @@ public final class SnapshotFormat {
 	private static final int OUTAGE_COPY = 0xB3;
 
 	private static final byte UNSTORED = ' ';
+
+	private static final int VERSION_GUARD = 1_000_000_000;
+
+	private static final EncodedState GUARD_WITHOUT_STATE = new EncodedState(EncodedState.Encoding.JSON, VERSION_GUARD,
+			"null".getBytes(StandardCharsets.UTF_8));
 
 	/**
 	 * The shortest valid encoding of an empty deduplication table without reminders. The
@@ -68,7 +78,7 @@ public final class SnapshotFormat {
 	 */
 	public static byte @Nullable [] write(Snapshot snapshot) {
 		byte[] book = writeBook(snapshot);
-		byte[] state = writeState(snapshot.state());
+		byte[] state = writeState(guardedState(snapshot));
 		return (book != null) ? writeWithBook(book, state).toByteArray() : state;
 	}
 
@@ -77,7 +87,8 @@ public final class SnapshotFormat {
 	 * snapshot or a later one. {@link #read} ignores the flag.
 	 */
 	public static byte[] writeAsStored(Snapshot snapshot) {
-		return writeWithBook(Objects.requireNonNullElse(writeBook(snapshot), EMPTY_BOOK), writeState(snapshot.state()))
+		return writeWithBook(Objects.requireNonNullElse(writeBook(snapshot), EMPTY_BOOK),
+				writeState(guardedState(snapshot)))
 			.writeBoolean(true)
 			.toByteArray();
 	}
@@ -118,7 +129,7 @@ public final class SnapshotFormat {
 	 * Convert a snapshot to the columns of the store.
 	 */
 	public static StoredState toColumns(Snapshot snapshot) {
-		EncodedState state = snapshot.state();
+		EncodedState state = guardedState(snapshot);
 		return (state != null) ? new StoredState(state.version(), state.bytes(), writeBook(snapshot))
 				: new StoredState(1, null, writeBook(snapshot));
 	}
@@ -180,6 +191,21 @@ public final class SnapshotFormat {
 		return (value.length > 0 && value[0] >= ' ') ? EncodedState.Encoding.JSON : EncodedState.Encoding.BINARY;
 	}
 
+	private static @Nullable EncodedState guardedState(Snapshot snapshot) {
+		EncodedState state = snapshot.state();
+		if (!snapshot.reminders().hasNumberedRequests()) {
+			return state;
+		}
+		return (state != null)
+				? new EncodedState(state.encoding(), Math.addExact(state.version(), VERSION_GUARD), state.bytes())
+				: GUARD_WITHOUT_STATE;
+	}
+
+	private static @Nullable EncodedState withoutGuard(@Nullable EncodedState state) {
+		return (state != null && state.version() != VERSION_GUARD)
+				? new EncodedState(state.encoding(), state.version() - VERSION_GUARD, state.bytes()) : null;
+	}
+
 	private static byte @Nullable [] writeState(@Nullable EncodedState state) {
 		if (state == null) {
 			return null;
@@ -230,7 +256,8 @@ public final class SnapshotFormat {
 		}
 		WireReader reader = new WireReader(book);
 		CallDeduplicationTable calls = CallDeduplicationTable.readFrom(reader);
-		return Snapshot.of(state, calls, (reader.remaining() > 0) ? Reminders.readFrom(reader) : Reminders.NONE);
+		Reminders reminders = (reader.remaining() > 0) ? Reminders.readFrom(reader) : Reminders.NONE;
+		return Snapshot.of(reminders.hasNumberedRequests() ? withoutGuard(state) : state, calls, reminders);
 	}
 
 	/**

@@ -207,6 +207,9 @@ final class Cell extends StoppableCell {
 		if (phase() == Phase.BEHIND || looping) {
 			return Work.NONE;
 		}
+		if (isDeactivating()) {
+			persistence().onDeactivating();
+		}
 		if (isEnding() && (stopReason() != StopReason.SHUTDOWN || !isUnsaved(running))) {
 			return Work.STOP;
 		}

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.state.OpenRequest;
+import io.processhub.state.OpenRequests;
 import io.processhub.state.PendingMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.supervisor.handler.HandlerMethod;
@@ -118,7 +119,7 @@ public final class DurableDelivery implements Envelope {
 	/**
 	 * Return whether this message is an outcome that the process no longer expects. Its
 	 * request is closed, was made by an earlier process with the same id, or has already
-	 * been reported as failed.
+	 * been reported as failed. An outcome that is not claimable is treated alike.
 	 */
 	boolean isObsolete(Cell cell) {
 		DurableMessage.Correlation correlation = this.stored.correlation();
@@ -126,7 +127,8 @@ public final class DurableDelivery implements Envelope {
 			return false;
 		}
 		synchronized (cell) {
-			this.request = OpenRequest.find(cell.reminders(), correlation.requestId());
+			this.request = correlation.claimable() ? new OpenRequests(cell.reminders()).find(correlation.requestId())
+					: null;
 		}
 		return this.request == null || (this.request.failureReported() && !correlation.reply());
 	}
@@ -158,7 +160,9 @@ public final class DurableDelivery implements Envelope {
 	private void updateRequest(Cell cell, @Nullable OpenRequest next) {
 		if (this.request != null) {
 			synchronized (cell) {
-				cell.reminderScheduler().change(this.request.reminderName(), (next != null) ? next.toReminder() : null);
+				cell.reminderScheduler()
+					.change(new OpenRequests(cell.reminders()).update((next != null) ? next : this.request,
+							next != null));
 			}
 		}
 	}
@@ -219,9 +223,6 @@ public final class DurableDelivery implements Envelope {
 			this.recipient
 				.warn("the durable message '%s' counts as handled: the state was committed before the exception"
 					.formatted(key()), error);
-			if (this.outcome != null) {
-				this.outcome.onFailureAfterCommit();
-			}
 		}
 	}
 
@@ -280,8 +281,8 @@ public final class DurableDelivery implements Envelope {
 		HANDLED,
 
 		/**
-		 * The message is the outcome of a request that the process does not have, and has
-		 * yet to be discarded.
+		 * The message is an outcome that the process has not claimed, and has yet to be
+		 * discarded.
 		 */
 		UNCLAIMED,
 

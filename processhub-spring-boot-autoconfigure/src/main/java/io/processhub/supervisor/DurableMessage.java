@@ -5,6 +5,7 @@
 
 package io.processhub.supervisor;
 
+import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -62,17 +63,16 @@ public interface DurableMessage {
 	NewMessage committedFailure(Throwable error);
 
 	/**
-	 * Return a delayed message that notifies the requester that the outcome of this
-	 * request is unknown.
+	 * Return the delayed messages that end this request if a checkpoint removes it and no
+	 * reply follows.
 	 */
-	NewMessage missingReply();
+	List<NewMessage> fallbacks();
 
 	/**
-	 * Notify the requester that no late reply will follow the {@link #missingReply()}, so
-	 * that the requester closes the request. The notification has a separate commit,
-	 * which is not retried.
+	 * Note that the {@link #fallbacks()} may have been committed, so that the outcome has
+	 * to supersede them.
 	 */
-	void closeWithoutReply();
+	void onCheckpoint();
 
 	/**
 	 * Called when an outcome of this request has been committed.
@@ -91,8 +91,10 @@ public interface DurableMessage {
 	 * @param requestId the id of the request
 	 * @param reply whether the outcome is a reply
 	 * @param last whether no further outcome can follow
+	 * @param claimable {@code false} if the message is to be passed on even if the
+	 * request is open
 	 */
-	record Correlation(String requestId, boolean reply, boolean last) {
+	record Correlation(String requestId, boolean reply, boolean last, boolean claimable) {
 	}
 
 }

@@ -348,7 +348,9 @@ final class HandlerInvocation {
 		this.turn.releaseAndReply(finishMessage(outcome));
 	}
 
-	private Outcome finishMessage(Outcome handled) {
+	private Outcome finishMessage(Outcome returned) {
+		Outcome handled = (this.instance.crash() instanceof MessageRefusedException refusal)
+				? Outcome.failed(this.envelope, refusal) : returned;
 		TransactionResult transaction = takeTransactionResult(handled, this.asynchronous && !this.readOnly);
 		Outcome outcome = withResult(handled, transaction);
 		HandlerCommit commit = this.turn.commit();

@@ -335,6 +335,17 @@ final class Instance implements ProcessContext, InstanceHandle {
 		crash(error);
 	}
 
+	/**
+	 * Discard all changes of the current message.
+	 * @return the exception to throw into the handler
+	 */
+	MessageRefusedException refuseMessage(String reason) {
+		MessageRefusedException refusal = new MessageRefusedException(this.cell.context.describe(id(),
+				"the message is refused and its changes are discarded, because " + reason));
+		rollBack(refusal);
+		return refusal;
+	}
+
 	@Override
 	public void revertTo(@Nullable EncodedState state) {
 		boolean replaced;
@@ -598,6 +609,9 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	@Override
 	public CompletableFuture<Void> checkpoint() {
+		if (this.crash instanceof MessageRefusedException refusal) {
+			throw refusal;
+		}
 		return this.cell.persistence().checkpoint(this);
 	}
 

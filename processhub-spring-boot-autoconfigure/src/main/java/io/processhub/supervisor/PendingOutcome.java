@@ -5,6 +5,8 @@
 
 package io.processhub.supervisor;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.state.PendingMessage;
@@ -15,9 +17,9 @@ import io.processhub.supervisor.persistence.StoreCommits;
  * The outcome that a {@code STORE} process commits together with the removal of the
  * request that it is handling.
  * <p>
- * A checkpoint can commit the removal before the handler has returned. The outcome is
- * therefore at first a delayed report that the reply is missing. The reply replaces that
- * report or, if the report has been committed, overtakes it.
+ * A checkpoint can commit the removal before the handler has returned. Until then, the
+ * commit therefore contains the {@linkplain DurableMessage#fallbacks() fallbacks} of the
+ * request.
  */
 final class PendingOutcome {
 
@@ -25,47 +27,45 @@ final class PendingOutcome {
 
 	private final StoreCommits commits;
 
-	private final PendingMessage missingReply;
+	private final List<PendingMessage> fallbacks;
 
-	private PendingMessage pending;
+	private final long snapshotsBefore;
+
+	private @Nullable PendingMessage pending;
 
 	PendingOutcome(DurableMessage request, StoreCommits commits) {
 		this.request = request;
 		this.commits = commits;
-		this.missingReply = commits.include(new PendingMessage(request.missingReply(), false));
-		this.pending = this.missingReply;
+		this.snapshotsBefore = commits.snapshots();
+		this.fallbacks = request.fallbacks().stream().map((fallback) -> new PendingMessage(fallback, false)).toList();
+		this.fallbacks.forEach(commits::include);
 	}
 
 	/**
 	 * Set the result of the handler, unless its transaction has already committed one.
 	 */
 	void set(@Nullable Object value, @Nullable Throwable error) {
-		if (this.pending == this.missingReply || !this.pending.committed().getNow(false)) {
-			NewMessage outcome = (error != null) ? this.request.committedFailure(error) : this.request.reply(value);
-			discard();
-			this.pending = this.commits.include(outcome);
-			this.pending.committed().thenAccept((committed) -> {
-				if (committed) {
-					this.request.onCommitted(outcome);
-				}
-			});
+		if (this.pending != null && this.pending.committed().getNow(false)) {
+			return;
 		}
-	}
-
-	/**
-	 * Called when the handler has failed although the removal of the request was
-	 * committed.
-	 */
-	void onFailureAfterCommit() {
-		this.missingReply.committed().thenAccept((committed) -> {
+		if (this.commits.snapshots() != this.snapshotsBefore) {
+			this.request.onCheckpoint();
+		}
+		NewMessage outcome = (error != null) ? this.request.committedFailure(error) : this.request.reply(value);
+		discard();
+		this.pending = this.commits.include(outcome);
+		this.pending.committed().thenAccept((committed) -> {
 			if (committed) {
-				this.request.closeWithoutReply();
+				this.request.onCommitted(outcome);
 			}
 		});
 	}
 
 	void discard() {
-		this.commits.exclude(this.pending);
+		this.fallbacks.forEach(this.commits::exclude);
+		if (this.pending != null) {
+			this.commits.exclude(this.pending);
+		}
 	}
 
 }

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
 import io.processhub.process.When;
+import io.processhub.state.OpenRequests;
 import io.processhub.state.Reminder;
 import io.processhub.state.Reminders;
 import io.processhub.supervisor.CellPhase.Phase;
@@ -50,6 +52,8 @@ final class ReminderScheduler implements Runnable {
 	private @Nullable Cancellable timer;
 
 	private long timerDueAt = Long.MAX_VALUE;
+
+	private @Nullable String lastRequestId;
 
 	ReminderScheduler(Cell cell) {
 		this.cell = cell;
@@ -136,8 +140,17 @@ final class ReminderScheduler implements Runnable {
 	 * Replace or remove a reminder, and report the change to the persistence.
 	 */
 	void change(String name, @Nullable Reminder reminder) {
-		this.reminders = this.reminders.with(name, reminder);
+		change(this.reminders.with(name, reminder));
+	}
+
+	void change(Reminders changed) {
+		this.reminders = changed;
 		this.cell.persistence().onRemindersChanged();
+	}
+
+	String nextRequestId(UUID random) {
+		this.lastRequestId = new OpenRequests(this.reminders).nextId(random, this.lastRequestId);
+		return this.lastRequestId;
 	}
 
 	/**

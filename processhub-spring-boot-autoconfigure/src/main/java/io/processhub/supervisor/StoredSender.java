@@ -6,6 +6,7 @@
 package io.processhub.supervisor;
 
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.state.OpenRequest;
+import io.processhub.state.OpenRequests;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageTransaction;
 import io.processhub.supervisor.handler.MessageHandlers;
@@ -121,12 +123,30 @@ public final class StoredSender {
 	}
 
 	/**
+	 * Choose the id of the next request.
+	 * @param random a random id
+	 * @throws IllegalStateException if the process has too many open requests, in which
+	 * case all changes of the current message are discarded
+	 */
+	public String nextRequestId(UUID random) {
+		Cell cell = this.instance.cell();
+		synchronized (cell) {
+			if (new OpenRequests(cell.reminders()).count() < OpenRequests.CAPACITY) {
+				return cell.reminderScheduler().nextRequestId(random);
+			}
+		}
+		throw this.instance
+			.refuseMessage("a process can have %d open requests at most; make further requests as replies arrive"
+				.formatted(OpenRequests.CAPACITY));
+	}
+
+	/**
 	 * Record a request as open, together with the next write of the state.
 	 */
 	public void open(OpenRequest request) {
 		Cell cell = this.instance.cell();
 		synchronized (cell) {
-			cell.reminderScheduler().change(request.reminderName(), request.toReminder());
+			cell.reminderScheduler().change(new OpenRequests(cell.reminders()).add(request));
 		}
 	}
 

@@ -70,6 +70,7 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 			if (key == null || entries(hub).values().stream().noneMatch((entry) -> key.equals(entry.message.key()))) {
 				Entry entry = new Entry(++this.lastId, message);
 				entries(hub).put(entry.id, entry);
+				Optional.ofNullable(message.cancelledKey()).ifPresent((timeout) -> cancel(hub, timeout));
 			}
 		}
 	}
@@ -251,6 +252,11 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	@Override
 	public synchronized boolean cancel(String hub, String key) {
 		return findDelayed(hub, key).map((id) -> drop(hub, id)).orElse(false);
+	}
+
+	@Override
+	public boolean cancelsTimeouts() {
+		return true;
 	}
 
 	@Override

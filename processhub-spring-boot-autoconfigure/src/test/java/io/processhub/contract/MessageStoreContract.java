@@ -298,6 +298,28 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 	}
 
 	@Test
+	void outcomeCancelsItsTimeoutUnlessTheTimeoutIsDue() {
+		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		assumeTrue(workflows.cancelsTimeouts(), "The store does not cancel timeouts");
+		takeUnder(10, "a");
+		Stream.of("1", "2", "3")
+			.forEach((id) -> add(
+					new NewMessage("a", NewMessage.TIMEOUT_KEY_PREFIX + id, "Text", bytes("timeout " + id), NOW, NOW)));
+		add(keyed(NewMessage.TIMEOUT_KEY_PREFIX + "4", "timeout 4"));
+		workflows.save(this.hub,
+				List.of(commit(10, 1, new Change(1, keyed(NewMessage.OUTCOME_KEY_PREFIX + "1", "reply 1")))));
+		for (String id : List.of("2", "4", "2")) {
+			add(message("b", "request"));
+			workflows.complete(this.hub,
+					List.of(new CompletedMessage(new HandledMessage(waiting("b").get(0).id(), null),
+							keyed(NewMessage.OUTCOME_KEY_PREFIX + id, "reply " + id), "b", 0)));
+		}
+		workflows.release(this.hub, NOW, 10);
+		assertThat(texts(waiting("a"))).containsExactly("timeout 3", "timeout 4", "reply 1", "reply 2", "reply 4");
+		assertThat(waiting("b")).isEmpty();
+	}
+
+	@Test
 	void processesAreRemovedOnACondition() {
 		WorkflowProcessStore workflows = optional(store(), WorkflowProcessStore.class);
 		List<String> ids = List.of("a", "b");

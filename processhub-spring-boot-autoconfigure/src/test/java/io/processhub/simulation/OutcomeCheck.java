@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
-import io.processhub.state.OpenRequest;
+import io.processhub.state.OpenRequests;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.StoredState;
 
@@ -134,14 +134,15 @@ final class OutcomeCheck {
 			this.cluster.ledger().coverage().count(Coverage.Check.OUTCOMES, !isExempt(step));
 			if (!isExempt(step)) {
 				history.check(living);
+				history.checkTimelyReply(this.cluster.store().repliedAt(this.keys.get(step)));
 				history.checkDeadLetter(living, this.deadLetters.contains(step));
 			}
-			if (isExempt(step) || history.mayLackReply()) {
+			if (isExempt(step)) {
 				mayBeOpen++;
 			}
 		}
-		List<OpenRequest> open = OpenRequest.all(SnapshotFormat.fromColumns(state).reminders());
-		require(!living || open.size() <= mayBeOpen, () -> "requests are still open: " + open);
+		OpenRequests open = new OpenRequests(SnapshotFormat.fromColumns(state).reminders());
+		require(!living || open.count() <= mayBeOpen, () -> "requests are still open: " + open.summary());
 		return journal.steps();
 	}
 
@@ -188,6 +189,12 @@ final class OutcomeCheck {
 						() -> "timed out early: " + this));
 		}
 
+		void checkTimelyReply(long repliedAt) {
+			require(repliedAt >= this.step.madeAt() + this.step.timeout() - CLOCK_DIFFERENCE_MILLIS
+					|| !outcomes().contains(Requester.Delivery.UNKNOWN),
+					() -> "a timeout overtook a timely reply: " + this);
+		}
+
 		/**
 		 * Check that a request is a dead letter if and only if its failure has found no
 		 * requester.
@@ -220,10 +227,6 @@ final class OutcomeCheck {
 				}
 			}
 			return allowed;
-		}
-
-		boolean mayLackReply() {
-			return hasCheckpoint() && outcomes().equals(List.of(Requester.Delivery.UNKNOWN));
 		}
 
 		private boolean hasCheckpoint() {

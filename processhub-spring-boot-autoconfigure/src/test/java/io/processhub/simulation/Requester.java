@@ -16,6 +16,7 @@ import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
 import io.processhub.process.RequestFailure;
+import io.processhub.state.OpenRequests;
 
 /**
  * A stored process that makes requests, and keeps them and their outcomes in its state.
@@ -52,6 +53,12 @@ final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecy
 
 	@OnMessage
 	void order(Integer count, ProcessContext context) {
+		if (context.id().endsWith("-0")) {
+			// Make so many requests that the snapshots have only their numbers
+			for (int i = 0; i < OpenRequests.MAX_LISTED; i++) {
+				context.request(Responder.TYPE + "-0", "filler");
+			}
+		}
 		for (int i = 0; i < count; i++) {
 			request(context);
 		}

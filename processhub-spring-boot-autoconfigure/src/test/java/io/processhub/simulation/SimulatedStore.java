@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ReflectionUtils;
 
@@ -23,7 +26,9 @@ import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
 import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
+import io.processhub.store.MessageChange;
 import io.processhub.store.MessageStore;
+import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.QueueRead;
 import io.processhub.store.RemoveRequest;
@@ -66,6 +71,11 @@ class SimulatedStore extends InMemoryProcessStore {
 	private final Set<String> overwritten = new HashSet<>();
 
 	private final Map<String, List<StoredState>> removedStates = new HashMap<>();
+
+	/**
+	 * When the replies with a key were stored.
+	 */
+	private final Map<String, Long> repliedAt = new HashMap<>();
 
 	private final double failures;
 
@@ -199,6 +209,7 @@ class SimulatedStore extends InMemoryProcessStore {
 							arguments);
 					return switch (method.getName()) {
 						case "transaction" -> null;
+						case "cancelsTimeouts" -> request.get();
 						case "add" -> addMaybe(request);
 						case "save" -> withReads(arguments, () -> commit(listOf(StateCommit.class, arguments[1])));
 						case "complete" ->
@@ -242,13 +253,30 @@ class SimulatedStore extends InMemoryProcessStore {
 	}
 
 	List<Boolean> complete(List<CompletedMessage> messages) {
-		return reliableMessages().complete(HUB, messages);
+		List<Boolean> completed = reliableMessages().complete(HUB, messages);
+		IntStream.range(0, messages.size()).filter(completed::get).forEach((i) -> onStored(messages.get(i).outcome()));
+		return completed;
+	}
+
+	private void onStored(@Nullable MessageChange change) {
+		if (change instanceof NewMessage message && message.key() != null && message.name().endsWith("(reply)")) {
+			this.repliedAt.putIfAbsent(message.key(), this.world.millis());
+		}
+	}
+
+	/**
+	 * Return when the reply to a request with a timeout was stored, or
+	 * {@code Long.MAX_VALUE} if there is none.
+	 */
+	long repliedAt(@Nullable String requestId) {
+		return this.repliedAt.getOrDefault(NewMessage.OUTCOME_KEY_PREFIX + requestId, Long.MAX_VALUE);
 	}
 
 	List<Boolean> commit(List<StateCommit> commits) {
 		List<Boolean> saved = reliableMessages().save(HUB, commits);
 		for (int i = 0; i < commits.size(); i++) {
 			if (saved.get(i) && !commits.get(i).changes().isEmpty()) {
+				commits.get(i).changes().forEach((each) -> onStored(each.change()));
 				this.committedUnder.put(commits.get(i).save().id(), commits.get(i).save().epoch());
 			}
 		}

@@ -132,15 +132,6 @@ class RequestTests extends AbstractWorkflowTests {
 	}
 
 	@Test
-	void replyThatCannotBeStoredIsADeadLetterRatherThanAFailure(@Autowired Jobs jobs) {
-		jobs.nextResult().complete(new Clerk.Receipt("x".repeat(1 << 20)));
-		ask(REQUESTER, (context) -> context.request(new Jobs.Pending("a")));
-		advance(5);
-		assertThat(messages()).extracting(MessageInfo::status).containsExactly(MessageStatus.FAILED);
-		assertThat(log(REQUESTER)).containsExactly("ask");
-	}
-
-	@Test
 	void onlyOneFailureIsReported() {
 		this.steps.on("a", throwing(new IOException()));
 		ask(REQUESTER, (context) -> context.request(new Job("a"), Duration.ofSeconds(5)));

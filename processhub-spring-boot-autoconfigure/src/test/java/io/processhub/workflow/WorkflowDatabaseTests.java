@@ -294,27 +294,14 @@ class WorkflowDatabaseTests {
 		}
 
 		@Test
-		void refusedReplyIsAFailedAttemptAndDoesNotBlockOtherTasks() {
-			String requester = "atomic-" + this.name;
-			CountDownLatch accepted = new CountDownLatch(1);
-			this.steps.on(this.name, (run) -> {
-				if (run.attempt() > 1) {
-					accepted.await();
-				}
+		void refusedReplyIsAnUnknownOutcomeAndTheTaskDoesNotRunAgain() {
+			whileConstrained("NAME <> 'Jobs.Job (reply)'", () -> {
+				this.steps.once("ask", (run) -> run.context().request(new Job(this.name)));
+				this.hub.call("atomic-" + this.name, new Work("ask")).join();
+				IntStream.range(0, 10).forEach((i) -> this.hub.submit(new Job("other " + this.name)).join());
+				assertOutcome("unknown");
 			});
-			try {
-				whileOutcomesAreRefused(() -> {
-					this.steps.once("ask", (run) -> run.context().request(new Job(this.name)));
-					this.hub.call(requester, new Work("ask")).join();
-					await().atMost(DatabaseCluster.TIMEOUT).until(() -> this.steps.runs(this.name).size() > 1);
-					IntStream.range(0, 10).forEach((i) -> this.hub.submit(new Job("other " + this.name)).join());
-					await().atMost(DatabaseCluster.TIMEOUT).untilAsserted(() -> assertThat(messageNames()).hasSize(1));
-				});
-			}
-			finally {
-				accepted.countDown();
-			}
-			assertOutcome("reply");
+			assertThat(this.steps.runs(this.name)).hasSize(1);
 		}
 
 		@ParameterizedTest
@@ -322,7 +309,7 @@ class WorkflowDatabaseTests {
 		void refusedFailureLeavesTheRequestAsADeadLetter(String recipient) {
 			this.steps.once(this.name, throwing(new Declined()));
 			MessageQuery failed = MessageQuery.of(MessageStatus.FAILED);
-			whileOutcomesAreRefused(() -> {
+			whileConstrained("PROCESS_ID <> 'atomic-" + this.name + "'", () -> {
 				request(recipient);
 				await().atMost(DatabaseCluster.TIMEOUT)
 					.until(() -> !this.hub.messages(failed).join().items().isEmpty());
@@ -333,10 +320,9 @@ class WorkflowDatabaseTests {
 			assertOutcome("reply");
 		}
 
-		private void whileOutcomesAreRefused(Runnable action) {
+		private void whileConstrained(String condition, Runnable action) {
 			JdbcTemplate jdbc = this.cluster.database().jdbc();
-			jdbc.execute("ALTER TABLE PROCESSHUB_MESSAGE ADD CONSTRAINT NO_REPLY CHECK (PROCESS_ID <> 'atomic-%s')"
-				.formatted(this.name));
+			jdbc.execute("ALTER TABLE PROCESSHUB_MESSAGE ADD CONSTRAINT NO_REPLY CHECK (" + condition + ")");
 			try {
 				action.run();
 			}

@@ -8,6 +8,7 @@ package io.processhub.workflow;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -27,11 +28,14 @@ import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
+import io.processhub.SendOptions;
 import io.processhub.autoconfigure.LoopbackCluster;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.workflow.Clerk.Read;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -69,12 +73,43 @@ class WorkflowFormatTests {
 		assertWorkflowContinues();
 	}
 
+	@Test
+	void fanOutContinues() {
+		execute("workflows-fan-out.sql");
+		assertWorkflowContinues("unknown e");
+	}
+
+	@Test
+	void messageThatExceedsTheLimitOfRequestsLeavesNothingEvenIfItsHandlerCatchesTheException() {
+		execute("workflows-fan-out.sql");
+		application(this.url).withPropertyValues("processhub.messages.retry.max-attempts=1").run((context) -> {
+			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+			context.getBean(Steps.class).on("exceed", (run) -> {
+				run.context().request("other", "within the limit");
+				catchThrowable(() -> run.context().request("other", "above the limit"));
+				catchThrowable(() -> run.context().checkpoint().join());
+			});
+			assertThatThrownBy(() -> hub.call("stored-1", "exceed").join())
+				.hasMessageContaining("100000 open requests");
+			hub.send("stored-1", "exceed", SendOptions.durable()).join();
+			await().atMost(Duration.ofMinutes(1))
+				.untilAsserted(() -> assertThat(hub.messages(MessageQuery.of(MessageStatus.FAILED)).join().items())
+					.anySatisfy((message) -> assertThat(message.error()).contains("100000 open requests")));
+			assertThat(hub.<List<String>>call("stored-1", new Read()).join()).containsExactly("ask");
+			assertThat(new JdbcTemplate(this.dataSource)
+				.queryForList("SELECT ID FROM PROCESSHUB_MESSAGE WHERE PROCESS_ID = 'other'")).isEmpty();
+		});
+	}
+
 	private void execute(String script) {
 		DatabasePopulatorUtils.execute(
 				new ResourceDatabasePopulator(new ClassPathResource("io/processhub/store/" + script)), this.dataSource);
 	}
 
-	private void assertWorkflowContinues() {
+	private void assertWorkflowContinues(String... further) {
+		List<String> expected = Stream
+			.concat(Stream.of("ask", "reply a", "declined b", "unknown c", "reply c"), Stream.of(further))
+			.toList();
 		application(this.url).run((context) -> {
 			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
 			for (MessageStatus status : List.of(MessageStatus.FAILED, MessageStatus.DELAYED)) {
@@ -85,8 +120,8 @@ class WorkflowFormatTests {
 			}
 			hub.start(ProcessSpec.of("missing", "plain")).join().orThrow();
 			await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-				assertThat(hub.<List<String>>call("stored-1", new Read()).join()).containsExactlyInAnyOrder("ask",
-						"reply a", "declined b", "unknown c", "reply c");
+				assertThat(hub.<List<String>>call("stored-1", new Read()).join())
+					.containsExactlyInAnyOrderElementsOf(expected);
 				assertThat(context.getBean(Steps.class).runs("d")).hasSize(1);
 			});
 		});

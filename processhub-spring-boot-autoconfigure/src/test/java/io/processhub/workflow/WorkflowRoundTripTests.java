@@ -77,6 +77,11 @@ class WorkflowRoundTripTests {
 		assertRoundTrips((context, job) -> context.request(job));
 	}
 
+	@Test
+	void timeoutsAddNoRoundTrips() {
+		assertRoundTrips((context, job) -> context.request(job, Duration.ofHours(1)));
+	}
+
 	private void assertRoundTrips(BiConsumer<ProcessContext, Job> request) {
 		Map.of("begin", "a", "reply a", "b", "reply b", "c")
 			.forEach((step, next) -> this.steps.on(step, (run) -> request.accept(run.context(), new Job(next))));

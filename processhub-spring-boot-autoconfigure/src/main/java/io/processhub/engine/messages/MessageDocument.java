@@ -8,6 +8,7 @@ package io.processhub.engine.messages;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +27,25 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 
 	MessageDocument withHeader(WorkflowHeader header) {
 		return new MessageDocument(WORKFLOW_TYPE, null, List.of(),
-				(header.kind() != WorkflowHeader.Kind.CLOSE) ? this.values : List.of(), this.context, this.trace,
-				header);
+				(header.kind() != WorkflowHeader.Kind.CLOSE) ? List.of(this.values.get(0)) : List.of(), this.context,
+				this.trace, header);
 	}
 
 	MessageDocument toOutcome(WorkflowHeader.Kind kind, WorkflowHeader.@Nullable Result result) {
 		return withHeader(header().toOutcome(kind, result));
+	}
+
+	/**
+	 * Return a copy of this failure that has, after the payload, the error text for the
+	 * dead letter that it may become.
+	 */
+	MessageDocument withErrorText(String text) {
+		return new MessageDocument(this.type, this.method, this.parameters, List.of(this.values.get(0), text),
+				this.context, this.trace, this.workflow);
+	}
+
+	Optional<String> errorText() {
+		return this.values.stream().skip(1).findFirst();
 	}
 
 	WorkflowHeader header() {
@@ -40,6 +54,10 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 
 	boolean request() {
 		return this.workflow != null && this.workflow.kind() == WorkflowHeader.Kind.REQUEST;
+	}
+
+	boolean watchdog() {
+		return this.workflow != null && this.workflow.watchdog();
 	}
 
 	boolean outcome() {

@@ -207,10 +207,11 @@ public final class MessageResults {
 		CompletedMessage reported = (delay == null) ? message.toFailed(error) : null;
 		Instant retryAt = (delay != null) ? this.table.now().plus(delay) : null;
 		String text = ErrorText.withRoot(error);
-		this.monitor.durableMessageFailed(delay == null && reported == null);
+		boolean expected = reported != null && message.isFailureExpected();
+		this.monitor.durableMessageFailed(delay == null && !expected);
 		// A refusal that the requester handles, such as a declined card, needs no
 		// attention
-		if (reported == null || !message.isTerminal(error)) {
+		if (!expected || !message.isTerminal(error)) {
 			String next = (delay != null) ? "retrying in " + delay.toMillis() + " ms"
 					: (reported != null) ? "the failure is reported to its requester" : "it is kept as failed";
 			this.warnings.warn(

@@ -43,6 +43,8 @@ public final class ReceivedMessage implements DurableMessage {
 
 	private volatile @Nullable NewMessage reply;
 
+	private volatile boolean checkpointed;
+
 	private final WorkflowMessages messages;
 
 	private final String processId;
@@ -85,8 +87,17 @@ public final class ReceivedMessage implements DurableMessage {
 
 	@Override
 	public String key() {
-		return Objects.requireNonNullElseGet(this.stored.key(),
+		return Objects.requireNonNullElseGet(senderKey(),
 				() -> (document().workflow() != null && !document().outcome()) ? document().header().id() : "#" + id());
+	}
+
+	/**
+	 * Return the idempotency key that the sender has chosen, if any.
+	 */
+	private @Nullable String senderKey() {
+		String key = this.stored.key();
+		return (key == null || key.startsWith(NewMessage.OUTCOME_KEY_PREFIX)
+				|| key.startsWith(NewMessage.TIMEOUT_KEY_PREFIX)) ? null : key;
 	}
 
 	@Override
@@ -102,8 +113,7 @@ public final class ReceivedMessage implements DurableMessage {
 	@Override
 	public HandledMessage removal() {
 		MessageTable table = this.messages.table();
-		return new HandledMessage(id(),
-				(this.stored.key() != null) ? table.now().plus(table.policy().keepKeys()) : null);
+		return new HandledMessage(id(), (senderKey() != null) ? table.now().plus(table.policy().keepKeys()) : null);
 	}
 
 	@Override
@@ -116,21 +126,17 @@ public final class ReceivedMessage implements DurableMessage {
 	}
 
 	private RequestOutcome readOutcome(WorkflowHeader header) {
-		if (header.kind() == WorkflowHeader.Kind.CLOSE) {
+		if (isIgnored(header)) {
 			return RequestOutcome.IGNORED;
 		}
 		boolean replied = header.kind() == WorkflowHeader.Kind.REPLY;
 		OutcomeHandlers methods = replied ? this.handlers.replies() : this.handlers.failures();
-		Class<?> type = methods.requestClass(header.type());
-		if (type == null) {
-			type = methods.requestClass(this.messages.currentClassName(header));
-		}
+		Class<?> type = requestClass(methods, header);
 		OutcomeHandlers.Entry entry = (type != null) ? methods.find(type) : null;
 		if (type == null || entry == null) {
-			// An outcome whose handler has been removed must fail visibly
-			Assert.state(replied && !header.expected().reply(), () -> "The process has no %s method for a %s"
-				.formatted(replied ? "@OnReply" : "@OnFailure", header.type()));
-			return RequestOutcome.IGNORED;
+			throw new IllegalStateException("The process has no %s method for a %s%s".formatted(
+					replied ? "@OnReply" : "@OnFailure", header.type(),
+					(replied || header.result() == null) ? "" : ". " + header.result().toFailure()));
 		}
 		WorkflowHeader.Result result = header.result();
 		ResolvableType parameter = entry.resultType();
@@ -142,6 +148,24 @@ public final class ReceivedMessage implements DurableMessage {
 				() -> "The reply is null, but the @OnReply method takes a " + parameter);
 		return new RequestOutcome(entry.handler(), header.displayName(),
 				Objects.requireNonNull(serializer().value(document(), 0, type)), value);
+	}
+
+	/**
+	 * Return whether an outcome needs no handler. An outcome whose handler has been
+	 * removed since the request was made must fail visibly instead.
+	 */
+	private boolean isIgnored(WorkflowHeader header) {
+		if (header.kind() == WorkflowHeader.Kind.REPLY || header.unstorableReply()) {
+			return !header.expected().reply() && requestClass(this.handlers.replies(), header) == null;
+		}
+		return header.kind() == WorkflowHeader.Kind.CLOSE || header.watchdog()
+				|| (header.kind() == WorkflowHeader.Kind.FAILURE && !header.expected().failure()
+						&& requestClass(this.handlers.failures(), header) == null);
+	}
+
+	private @Nullable Class<?> requestClass(OutcomeHandlers methods, WorkflowHeader header) {
+		Class<?> type = methods.requestClass(header.type());
+		return (type != null) ? type : methods.requestClass(this.messages.currentClassName(header));
 	}
 
 	@Override
@@ -166,7 +190,7 @@ public final class ReceivedMessage implements DurableMessage {
 
 	@Override
 	public NewMessage reply(@Nullable Object value) {
-		NewMessage created = this.messages.create(writeReply(value));
+		NewMessage created = this.messages.createOutcome(writeReply(value), this.checkpointed);
 		this.reply = created;
 		return created;
 	}
@@ -176,50 +200,47 @@ public final class ReceivedMessage implements DurableMessage {
 			return document().toOutcome(WorkflowHeader.Kind.REPLY,
 					(value != null) ? serializer().writeReply(value, this.method.replyType()) : null);
 		}
-		catch (RuntimeException ex) {
-			if (document().header().expected().reply()) {
-				throw new UnrecordedResultException("The reply of %s cannot be stored as JSON: %s"
-					.formatted(this.method.name(), ErrorText.message(ex)), ex);
+		catch (Throwable ex) {
+			if (!document().header().expected().reply() && this.messages.hasOlderNodes()) {
+				return document().toOutcome(WorkflowHeader.Kind.CLOSE, null);
 			}
-			return document().toOutcome(WorkflowHeader.Kind.CLOSE, null);
+			String reason = "The reply of %s cannot be stored as JSON: %s".formatted(this.method.name(),
+					ErrorText.message(ex));
+			if (document().header().expected().reply()) {
+				this.messages.warnings().warn(() -> reason, ex);
+			}
+			return document().toOutcome(WorkflowHeader.Kind.EXCEPTION, WorkflowHeader.Result.unknown(reason));
 		}
 	}
 
 	@Override
 	public NewMessage committedFailure(Throwable error) {
-		return failure(WorkflowHeader.Kind.EXCEPTION, error);
+		return this.messages.createOutcome(failure(WorkflowHeader.Kind.EXCEPTION, error), this.checkpointed);
 	}
 
-	private NewMessage failure(WorkflowHeader.Kind kind, Throwable error) {
-		if (error instanceof LostRunsException) {
-			return this.messages
-				.create(document().toOutcome(kind, WorkflowHeader.Result.unknown(ErrorText.message(error))));
+	private MessageDocument failure(WorkflowHeader.Kind kind, Throwable error) {
+		if (error instanceof LostRunsException && isFailureExpected()) {
+			return document().toOutcome(kind, WorkflowHeader.Result.unknown(ErrorText.message(error)));
 		}
-		return this.messages.create(document().toOutcome(kind,
+		return document().toOutcome(kind,
 				new WorkflowHeader.Result(RedeliveryPolicy.exceptionTypes(error).map(Class::getName).toList(),
-						ErrorText.message(error), attempt())));
+						ErrorText.message(error), attempt()));
 	}
 
 	@Override
-	public NewMessage missingReply() {
-		return missingReply(WorkflowHeader.Kind.MISSING);
+	public List<NewMessage> fallbacks() {
+		WorkflowHeader header = document().header();
+		WorkflowHeader.Result result = WorkflowHeader.Result
+			.unknown("The recipient has committed its state, but has not replied");
+		NewMessage watchdog = this.messages.create(document().withHeader(header.toWatchdog(result)), MISSING_REPLY);
+		// A handler that hangs blocks the watchdog, so the request also needs a timeout
+		return header.expected().timeout() ? List.of(watchdog) : List.of(watchdog, this.messages
+			.create(document().toOutcome(WorkflowHeader.Kind.MISSING, result), MISSING_REPLY.key(header.timeoutKey())));
 	}
 
 	@Override
-	public void closeWithoutReply() {
-		// A reply that has been serialized may be part of a commit whose outcome is
-		// unknown
-		if (this.reply == null && document().header().expected().failure()) {
-			this.messages.table()
-				.change((store, hub) -> store.add(hub, List.of(missingReply(WorkflowHeader.Kind.FAILURE))));
-		}
-	}
-
-	private NewMessage missingReply(WorkflowHeader.Kind kind) {
-		return this.messages.create(
-				document().toOutcome(kind,
-						WorkflowHeader.Result.unknown("The recipient has committed its state, but has not replied")),
-				MISSING_REPLY);
+	public void onCheckpoint() {
+		this.checkpointed = true;
 	}
 
 	@Override
@@ -230,8 +251,12 @@ public final class ReceivedMessage implements DurableMessage {
 	@Override
 	public @Nullable Correlation correlation() {
 		WorkflowHeader header = document().workflow();
-		return (header != null && header.outcome())
-				? new Correlation(header.id(), header.kind() == WorkflowHeader.Kind.REPLY, header.last()) : null;
+		if (header == null || !header.outcome()) {
+			return null;
+		}
+		boolean deadLetter = header.exception() != null && isIgnored(header);
+		return new Correlation(header.id(), header.kind() == WorkflowHeader.Kind.REPLY, header.last(),
+				!deadLetter && !header.watchdog());
 	}
 
 	/**
@@ -239,7 +264,8 @@ public final class ReceivedMessage implements DurableMessage {
 	 * permanently.
 	 */
 	@Nullable Duration delayAfter(Throwable error) {
-		if (error instanceof LostRunsException) {
+		if (error instanceof LostRunsException || (this.reply != null
+				&& error instanceof UnrecordedResultException unrecorded && unrecorded.isRefusedReply())) {
 			return null;
 		}
 		RedeliveryPolicy policy = (error instanceof UnrecordedResultException) ? RedeliveryPolicy.DEFAULT
@@ -267,19 +293,31 @@ public final class ReceivedMessage implements DurableMessage {
 	@Nullable CompletedMessage toFailed(Throwable error) {
 		MessageDocument parsed = (this.document != null) ? this.document
 				: serializer().tryParse(this.stored.body()).orElse(null);
-		return (parsed != null && parsed.request() && parsed.header().expected().failure()
-				&& !(error instanceof UnrecordedResultException))
-						? new CompletedMessage(removal(), failure(WorkflowHeader.Kind.FAILURE, error), this.processId,
-								this.storeEpoch)
-						: null;
+		if (parsed == null || !parsed.request() || (this.messages.hasOlderNodes()
+				&& (!isFailureExpected() || error instanceof UnrecordedResultException))) {
+			return null;
+		}
+		MessageDocument failure = failure(WorkflowHeader.Kind.FAILURE, error).withErrorText(ErrorText.withRoot(error));
+		return new CompletedMessage(removal(), this.messages.createOutcome(failure, false), this.processId,
+				this.storeEpoch);
 	}
 
 	/**
-	 * Return the key of the timeout that this outcome makes obsolete, if there is one.
+	 * Return whether the requester had an {@code @OnFailure} method when it made this
+	 * request.
+	 */
+	boolean isFailureExpected() {
+		return document().header().expected().failure();
+	}
+
+	/**
+	 * Return the key of the timeout that this outcome makes obsolete, unless the store
+	 * has cancelled the timeout already.
 	 */
 	@Nullable String obsoleteTimeout() {
 		WorkflowHeader header = document().workflow();
-		return (header != null && header.last() && header.expected().timeout()) ? header.timeoutKey() : null;
+		return (header != null && header.last() && header.expected().timeout()
+				&& (this.stored.key() == null || !this.messages.storeCancelsTimeouts())) ? header.timeoutKey() : null;
 	}
 
 }

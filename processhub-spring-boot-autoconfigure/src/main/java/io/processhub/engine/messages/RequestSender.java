@@ -60,8 +60,10 @@ public final class RequestSender {
 
 	public CompletableFuture<Void> submit(Object task, SendOptions options) {
 		String queue = queueOf(task);
-		return this.sender.send(queue, task, (content) -> this.messages
-			.create(write(content, queue, null, WorkflowHeader.Expected.NOTHING), options), this.sender::store);
+		return this.sender.send(queue, task,
+				(content) -> this.messages.create(
+						write(content, randomUuid().toString(), queue, null, WorkflowHeader.Expected.NOTHING), options),
+				this.sender::store);
 	}
 
 	/**
@@ -80,7 +82,8 @@ public final class RequestSender {
 				handlers.failures().find(message.getClass()) != null, timeout != null);
 		Assert.state(timeout == null || expected.failure(),
 				() -> "A request with a timeout needs an @OnFailure method for a " + message.getClass().getName());
-		this.sender.send(recipient, message, (content) -> write(content, recipient, requester.id(), expected),
+		String id = requester.nextRequestId(randomUuid());
+		this.sender.send(recipient, message, (content) -> write(content, id, recipient, requester.id(), expected),
 				(request) -> commit(requester, request, timeout));
 	}
 
@@ -101,22 +104,21 @@ public final class RequestSender {
 		});
 	}
 
-	private MessageDocument write(Content content, String recipient, @Nullable String requester,
+	private MessageDocument write(Content content, String id, String recipient, @Nullable String requester,
 			WorkflowHeader.Expected expected) {
 		MessageDocument document = this.messages.table().serializer().toDocument(content);
 		return document
 			.withHeader(new WorkflowHeader((requester != null) ? WorkflowHeader.Kind.REQUEST : WorkflowHeader.Kind.TASK,
-					randomUuid(), document.type(), recipient, requester, expected, null));
+					id, document.type(), recipient, requester, expected, null));
 	}
 
 	/**
 	 * Return a UUID with the version and variant bits of a random one, from the hub's
 	 * generator.
 	 */
-	private String randomUuid() {
+	private UUID randomUuid() {
 		RandomGenerator random = this.context.random();
-		return new UUID((random.nextLong() & ~0xF000L) | 0x4000L, (random.nextLong() >>> 2) | Long.MIN_VALUE)
-			.toString();
+		return new UUID((random.nextLong() & ~0xF000L) | 0x4000L, (random.nextLong() >>> 2) | Long.MIN_VALUE);
 	}
 
 	private String queueOf(Object task) {

@@ -8,12 +8,14 @@ package io.processhub.engine.messages;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
 
 import io.processhub.process.RequestFailure;
+import io.processhub.store.NewMessage;
 
 /**
  * The part of the persistence format that makes a durable message a task, a request, or
@@ -26,15 +28,48 @@ import io.processhub.process.RequestFailure;
  * @param requester the id of the process that receives the outcome, or {@code null} for a
  * submitted task
  * @param expected the outcomes that the requester had handlers for, or a timeout, when it
- * made the request
+ * made the request. Such an outcome is retried on a node that lacks the handler
  * @param result the reply or the failure, or {@code null} if this message is not an
  * outcome or the reply is {@code null}
  */
 record WorkflowHeader(Kind kind, String id, String type, String recipient, @Nullable String requester,
 		Expected expected, @Nullable Result result) {
 
+	private static final String WATCHDOG_PREFIX = "watchdog:";
+
 	WorkflowHeader toOutcome(Kind kind, @Nullable Result result) {
 		return new WorkflowHeader(kind, this.id, this.type, this.recipient, this.requester, this.expected, result);
+	}
+
+	/**
+	 * Return a <em>watchdog</em>: a failure that is addressed to the recipient, which can
+	 * take it from its queue only when the handler has ended or its instance is gone. The
+	 * id matches no request, so a node of release {@code 841127b0} discards the message.
+	 */
+	WorkflowHeader toWatchdog(Result result) {
+		return new WorkflowHeader(Kind.FAILURE, WATCHDOG_PREFIX + this.id, this.type, this.recipient, this.requester,
+				this.expected, result);
+	}
+
+	boolean watchdog() {
+		return this.id.startsWith(WATCHDOG_PREFIX);
+	}
+
+	/**
+	 * Return the failure that this watchdog stands for. The failure counts as expected,
+	 * so that a requester without a handler does not ignore it.
+	 */
+	WorkflowHeader fromWatchdog() {
+		return new WorkflowHeader(Kind.FAILURE, this.id.substring(WATCHDOG_PREFIX.length()), this.type, this.recipient,
+				this.requester, new Expected(this.expected.reply(), true, this.expected.timeout()), this.result);
+	}
+
+	/**
+	 * Return whether this message reports that the handler has returned a value that
+	 * cannot be stored.
+	 */
+	boolean unstorableReply() {
+		return this.kind == Kind.EXCEPTION && this.result != null && this.result.types().isEmpty();
 	}
 
 	boolean outcome() {
@@ -58,16 +93,20 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 	}
 
 	String destination() {
-		return outcome() ? Objects.requireNonNull(this.requester) : this.recipient;
+		return (outcome() && !watchdog()) ? Objects.requireNonNull(this.requester) : this.recipient;
 	}
 
 	String displayName() {
-		return ClassUtils.getShortName(this.type)
-				+ (outcome() ? " (" + this.kind.name().toLowerCase(Locale.ROOT) + ")" : "");
+		String suffix = watchdog() ? "watchdog" : this.kind.name().toLowerCase(Locale.ROOT);
+		return ClassUtils.getShortName(this.type) + (outcome() ? " (" + suffix + ")" : "");
 	}
 
 	String timeoutKey() {
-		return "processhub.timeout:" + this.id;
+		return NewMessage.TIMEOUT_KEY_PREFIX + this.id;
+	}
+
+	String outcomeKey() {
+		return NewMessage.OUTCOME_KEY_PREFIX + this.id;
 	}
 
 	/**
@@ -88,8 +127,8 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 		FAILURE,
 
 		/**
-		 * The handler has thrown an exception, but its transaction has committed. The
-		 * request must not run again.
+		 * The handler has thrown an exception, but its transaction has committed, or its
+		 * reply cannot be stored. The request must not run again.
 		 */
 		EXCEPTION,
 
@@ -120,12 +159,19 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 	 */
 	record Result(List<String> types, String text, int attempts) {
 
+		/**
+		 * The exceptions of the hub after which the work may have succeeded.
+		 */
+		private static final Set<String> UNKNOWN_OUTCOMES = Set.of(UnrecordedResultException.class.getName(),
+				LostRunsException.class.getName());
+
 		static Result unknown(String reason) {
 			return new Result(List.of(), reason, 0);
 		}
 
 		RequestFailure toFailure() {
-			return this.types.isEmpty() ? RequestFailure.outcomeUnknown(this.text)
+			return (this.types.isEmpty() || UNKNOWN_OUTCOMES.contains(this.types.get(0)))
+					? RequestFailure.outcomeUnknown(this.text)
 					: RequestFailure.of(this.types, this.text, this.attempts);
 		}
 	}

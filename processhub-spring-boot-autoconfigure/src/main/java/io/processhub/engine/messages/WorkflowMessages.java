@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -58,12 +59,18 @@ public final class WorkflowMessages {
 
 	private final MessageDeletions deletions;
 
+	private final BooleanSupplier olderNodes;
+
+	private final boolean storeCancelsTimeouts;
+
 	private final Supplier<MessageNotifier> notifier;
 
 	public WorkflowMessages(HubContext context, MessageTable table, MessageDeletions deletions,
-			Supplier<MessageNotifier> notifier) {
+			BooleanSupplier olderNodes, Supplier<MessageNotifier> notifier) {
 		this.context = context;
 		this.table = table;
+		this.olderNodes = olderNodes;
+		this.storeCancelsTimeouts = table.supportsWorkflows() && table.workflows().cancelsTimeouts();
 		this.taskReader = new TaskReader(context, table);
 		this.deletions = deletions;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
@@ -81,6 +88,29 @@ public final class WorkflowMessages {
 
 	public TaskReader taskReader() {
 		return this.taskReader;
+	}
+
+	RateLimitedLog warnings() {
+		return this.warnings;
+	}
+
+	boolean hasOlderNodes() {
+		return this.olderNodes.getAsBoolean();
+	}
+
+	boolean storeCancelsTimeouts() {
+		return this.storeCancelsTimeouts;
+	}
+
+	/**
+	 * Create the final outcome of a request. Its key cancels the timeout, and makes the
+	 * store skip the failure of a watchdog while the real outcome is unhandled.
+	 * @param checkpointed whether the request may have a watchdog
+	 */
+	NewMessage createOutcome(MessageDocument outcome, boolean checkpointed) {
+		WorkflowHeader header = outcome.header();
+		return (checkpointed || header.expected().timeout())
+				? create(outcome, SendOptions.durable().key(header.outcomeKey())) : create(outcome);
 	}
 
 	NewMessage create(MessageDocument document) {
@@ -121,7 +151,7 @@ public final class WorkflowMessages {
 	 */
 	public boolean drop(MessageStore store, String hub, long id, boolean recipientStays) {
 		NewMessage outcome = this.table.supportsWorkflows()
-				? find(hub, id).filter((document) -> recipientStays || document.request())
+				? find(hub, id).filter((document) -> recipientStays || document.request() || document.watchdog())
 					.map(this::outcomeOfDeletion)
 					.orElse(null)
 				: null;
@@ -138,9 +168,12 @@ public final class WorkflowMessages {
 	}
 
 	private @Nullable NewMessage outcomeOfDeletion(MessageDocument deleted) {
-		if (deleted.request() && deleted.header().expected().failure()) {
-			return create(deleted.toOutcome(WorkflowHeader.Kind.FAILURE,
-					WorkflowHeader.Result.unknown("The request was deleted")));
+		if (deleted.watchdog()) {
+			return failureOf(deleted);
+		}
+		if (deleted.request() && (deleted.header().expected().failure() || !hasOlderNodes())) {
+			return createOutcome(deleted.toOutcome(WorkflowHeader.Kind.FAILURE,
+					WorkflowHeader.Result.unknown("The request was deleted")), false);
 		}
 		return (deleted.workflow() == null) ? null : switch (deleted.header().kind()) {
 			case REQUEST, REPLY, FAILURE, EXCEPTION, MISSING ->
@@ -149,23 +182,32 @@ public final class WorkflowMessages {
 		};
 	}
 
+	private NewMessage failureOf(MessageDocument watchdog) {
+		return createOutcome(watchdog.withHeader(watchdog.header().fromWatchdog()), true);
+	}
+
 	/**
-	 * Remove an outcome whose requester has been stopped. A failed request becomes a dead
-	 * letter, as it does without an {@code @OnFailure} method. Blocks.
+	 * Remove an outcome that no handler has claimed. A watchdog is passed on to the
+	 * requester, and a failed request becomes a dead letter. Blocks.
 	 */
 	void discard(String hub, long id, MessageDocument outcome) {
 		WorkflowHeader header = outcome.header();
 		WorkflowHeader.Result failure = header.exception();
+		if (header.watchdog()) {
+			replace(hub, List.of(replacement(id, failureOf(outcome))));
+			return;
+		}
 		if (failure == null) {
 			this.table.workflows().drop(hub, id);
 			return;
 		}
-		NewMessage request = create(outcome.withHeader(new WorkflowHeader(WorkflowHeader.Kind.REQUEST, header.id(),
-				header.type(), header.recipient(), header.requester(), WorkflowHeader.Expected.NOTHING, null)));
-		MessageTable.writeError(failure.toFailure().toString(), failure.types().get(0),
+		NewMessage request = create(outcome
+			.withHeader(new WorkflowHeader(WorkflowHeader.Kind.REQUEST, header.id(), header.type(), header.recipient(),
+					header.requester(), new WorkflowHeader.Expected(header.expected().reply(), false, false), null)));
+		MessageTable.writeError(outcome.errorText().orElseGet(failure.toFailure()::toString), failure.types().get(0),
 				(error) -> this.table.workflows().replaceWithDeadLetter(hub, id, request, failure.attempts(), error));
 		this.warnings.warn(
-				() -> "The request %s to '%s' of hub '%s' has failed, and is kept as the dead letter %d because its requester '%s' has been stopped: %s"
+				() -> "The request %s to '%s' of hub '%s' has failed, and is kept as the dead letter %d because its requester '%s' has been stopped or has no @OnFailure method: %s"
 					.formatted(request.name(), header.recipient(), hub, id, header.requester(), failure.toFailure()));
 	}
 

@@ -56,6 +56,12 @@ public final class Protocol {
 	 */
 	public static final int TASK_GRANTS = 10;
 
+	/**
+	 * The first protocol version in which requesters understand numbered requests, and
+	 * failures for which they have no handler.
+	 */
+	public static final int REQUEST_OUTCOMES = 10;
+
 	private Protocol() {
 	}
 

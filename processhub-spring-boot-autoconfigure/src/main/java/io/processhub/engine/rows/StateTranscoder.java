@@ -114,7 +114,8 @@ public record StateTranscoder(PayloadCodec codec) {
 		Map<String, Reminder> converted = new LinkedHashMap<>();
 		reminders.byName().forEach((name, reminder) -> {
 			try {
-				converted.put(name, reminder.withMessage(encoder.apply(type.readMessage(reminder, this.codec))));
+				converted.put(name, Reminders.hasMessage(name)
+						? reminder.withMessage(encoder.apply(type.readMessage(reminder, this.codec))) : reminder);
 			}
 			catch (RuntimeException | LinkageError ex) {
 				// A failed reminder may be unreadable, which must not keep its process

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +25,7 @@ import io.processhub.diagnostics.RequestSummary;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.support.HubContext;
 import io.processhub.state.OpenRequest;
+import io.processhub.state.OpenRequests;
 import io.processhub.state.Reminders;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ListedProcess;
@@ -115,11 +115,7 @@ public final class StoreCatalog {
 		}
 		return this.store.forCaller((store) -> {
 			Reminders reminders = SnapshotFormat.fromColumns(store.state(this.context.hubId(), id)).reminders();
-			return OpenRequest.all(reminders)
-				.stream()
-				.sorted(Comparator.comparing(OpenRequest::sentAt))
-				.map(this::summarize)
-				.toList();
+			return new OpenRequests(reminders).summary().stream().map(this::summarize).toList();
 		});
 	}
 

@@ -254,10 +254,12 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts, String error) {
-		change(hub, id, () -> this.jdbc.update("UPDATE " + this.table
-				+ " SET PHASE = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, ATTEMPTS = ?, LAST_ERROR = ? WHERE ID = ?"
-				+ AND_PHASE + "= " + MessageRows.WAITING, MessageRows.FAILED, message.processId(), message.name(),
-				message.body(), attempts, error, id));
+		change(hub, id,
+				() -> this.jdbc.update(
+						"UPDATE " + this.table
+								+ " SET PHASE = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, ATTEMPTS = ?, LAST_ERROR = ?, "
+								+ "MESSAGE_KEY = NULL WHERE ID = ?" + AND_PHASE + "= " + MessageRows.WAITING,
+						MessageRows.FAILED, message.processId(), message.name(), message.body(), attempts, error, id));
 	}
 
 	@Override

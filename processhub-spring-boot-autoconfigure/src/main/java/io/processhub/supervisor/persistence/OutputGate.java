@@ -532,6 +532,10 @@ final class OutputGate {
 		return ++this.lastSequence;
 	}
 
+	long lastSequence() {
+		return this.lastSequence;
+	}
+
 	boolean isLatest(long sequence) {
 		return sequence == this.lastSequence;
 	}

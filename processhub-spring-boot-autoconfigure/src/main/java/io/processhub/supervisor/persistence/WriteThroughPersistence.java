@@ -395,7 +395,12 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	CompletionStage<Void> write(Snapshot snapshot) {
-		return request((writer) -> writer.write(this.cell.id(), this::assignment, snapshot));
+		return request((writer) -> writer.write(this.cell.id(), this::assignment, compact(snapshot)));
+	}
+
+	Snapshot compact(Snapshot snapshot) {
+		StoreCommits current = snapshot.reminders().isEmpty() ? null : storeCommits();
+		return (current != null) ? current.compact(snapshot) : snapshot;
 	}
 
 	private CompletionStage<Void> confirm() {
@@ -524,6 +529,14 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	// Callbacks for an instance that crashes, stops or moves
+
+	@Override
+	public void onDeactivating() {
+		StoreCommits current = this.commits;
+		if (current != null) {
+			current.onDeactivating();
+		}
+	}
 
 	@Override
 	public void onCrash(InstanceHandle instance) {
