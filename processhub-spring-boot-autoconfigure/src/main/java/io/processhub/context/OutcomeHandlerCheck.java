@@ -5,6 +5,7 @@
 
 package io.processhub.context;
 
+import java.lang.reflect.Method;
 import java.lang.reflect.WildcardType;
 import java.util.Collection;
 import java.util.List;
@@ -15,8 +16,10 @@ import org.springframework.core.ResolvableType;
 import io.processhub.annotation.Durability;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
+import io.processhub.supervisor.handler.KotlinValues;
 import io.processhub.supervisor.handler.MessageTypes;
 import io.processhub.supervisor.handler.OutcomeHandlers;
+import io.processhub.supervisor.handler.Publishers;
 
 /**
  * Checks the {@code @OnReply} and {@code @OnFailure} methods of a hub against its tasks
@@ -48,7 +51,18 @@ final class OutcomeHandlerCheck {
 	private static void check(String hub, TaskType task, OutcomeHandlers.Entry handler) {
 		ResolvableType parameter = handler.resultType();
 		ResolvableType reply = withoutWildcard(task.method().replyType());
-		if (parameter == null || parameter.toClass() == Object.class || parameter.isAssignableFrom(reply)) {
+		if (parameter == null || parameter.toClass() == Object.class) {
+			return;
+		}
+		Method method = task.method().method();
+		if (method != null && Publishers.isStream(method.getReturnType()) && parameter.toClass() != Void.class) {
+			throw new HubConfigurationException(hub,
+					"The @OnReply method %s takes a reply, but the task %s returns a %s, whose items are discarded."
+						.formatted(handler.handler().method().name(), task.method().name(),
+								method.getReturnType().getSimpleName()),
+					"Return a single value from the task, for example with collectList(), or remove the second parameter.");
+		}
+		if (parameter.isAssignableFrom(reply) || KotlinValues.isErasedTo(reply.toClass(), parameter.toClass())) {
 			return;
 		}
 		throw new HubConfigurationException(hub,

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import reactor.core.publisher.Flux;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -75,6 +76,8 @@ class WorkflowConfigurationTests {
 				Arguments.of(WrongParameters.class, "optionally followed by a TaskContext"),
 				Arguments.of(Asynchronous.class, "remove @Async"), Arguments.of(PlainFuture.class, "plain Future"),
 				Arguments.of(NoConcurrency.class, "concurrency '0'"),
+				Arguments.of(ZeroTimeout.class, "timeout '0s' must be positive"),
+				Arguments.of(StreamReply.class, "whose items are discarded"),
 				Arguments.of(RateWithoutUnit.class, "such as 100/s"),
 				Arguments.of(UnknownVariable.class, "available as #job"),
 				Arguments.of(WrongDelay.class, "@Redelivery of method 'run'"),
@@ -217,6 +220,36 @@ class WorkflowConfigurationTests {
 
 		@HubTask(concurrency = "0")
 		void run(Job job) {
+		}
+
+	}
+
+	static class ZeroTimeout {
+
+		@HubTask(timeout = "0s")
+		void run(Job job) {
+		}
+
+	}
+
+	static class StreamTask {
+
+		@HubTask
+		Flux<String> run(Job job) {
+			return Flux.just("a");
+		}
+
+	}
+
+	@HubProcess(value = "stream", durable = Durability.STORE)
+	@Import(StreamTask.class)
+	static class StreamReply {
+
+		@ProcessState
+		int count;
+
+		@OnReply
+		void on(Job job, String item) {
 		}
 
 	}

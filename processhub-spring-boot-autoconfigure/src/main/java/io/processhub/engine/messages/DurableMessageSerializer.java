@@ -29,6 +29,7 @@ import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.ReminderMessage;
 import io.processhub.store.StoreCodec;
 import io.processhub.supervisor.DurableDelivery.Content;
+import io.processhub.supervisor.handler.KotlinValues;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.handler.MessageTypes;
 import io.processhub.supervisor.handler.MethodInvocation;
@@ -124,6 +125,10 @@ final class DurableMessageSerializer {
 		String name = reply.types().get(0);
 		Class<?> wanted = ClassUtils.resolvePrimitiveIfNecessary(parameter.toClass());
 		Class<?> written = ClassUtils.isPresent(name, loader) ? ClassUtils.resolveClassName(name, loader) : wanted;
+		if (KotlinValues.isErasedTo(written, parameter.toClass())) {
+			Object boxed = readReply(reply, ResolvableType.forClass(written), loader);
+			return (boxed != null) ? KotlinValues.unbox(boxed) : null;
+		}
 		Assert.isTrue(wanted.isAssignableFrom(written) || written.isAssignableFrom(wanted),
 				() -> "The reply is a %s, but the @OnReply method takes a %s".formatted(name, wanted.getName()));
 		boolean subtype = wanted != written && wanted.isAssignableFrom(written)

@@ -117,9 +117,9 @@ public final class MessageDeletions {
 			return CompletableFuture.completedStage(null);
 		}
 		List<CompletableFuture<?>> replies = new ArrayList<>();
-		for (HubNode node : cluster.view().nodes()) {
+		for (HubNode node : cluster.others()) {
 			String member = cluster.member(node.id());
-			if (member != null && !node.id().equals(this.context.node().id())) {
+			if (member != null) {
 				replies.add(this.requests.ask(member, MessageKind.DELETED, Long.BYTES * ids.size(),
 						ANNOUNCEMENT_TIMEOUT, (writer) -> writer.writeAll(ids, WireWriter::writeLong)));
 			}

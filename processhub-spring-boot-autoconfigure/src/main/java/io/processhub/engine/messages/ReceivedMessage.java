@@ -23,6 +23,7 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.DurableMessage;
 import io.processhub.supervisor.handler.HandlerMethod;
+import io.processhub.supervisor.handler.KotlinValues;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.handler.OutcomeHandlers;
 import io.processhub.supervisor.handler.RedeliveryPolicy;
@@ -198,7 +199,8 @@ public final class ReceivedMessage implements DurableMessage {
 	private MessageDocument writeReply(@Nullable Object value) {
 		try {
 			return document().toOutcome(WorkflowHeader.Kind.REPLY,
-					(value != null) ? serializer().writeReply(value, this.method.replyType()) : null);
+					(value != null && !KotlinValues.isJob(this.method.replyType().toClass()))
+							? serializer().writeReply(value, this.method.replyType()) : null);
 		}
 		catch (Throwable ex) {
 			if (!document().header().expected().reply() && this.messages.hasOlderNodes()) {

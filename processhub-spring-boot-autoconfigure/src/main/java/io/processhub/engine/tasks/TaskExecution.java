@@ -34,6 +34,7 @@ import io.processhub.supervisor.TaskConnections.Permit;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.DeferredReply;
 import io.processhub.supervisor.handler.HandlerScope;
+import io.processhub.supervisor.handler.KotlinValues;
 import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.work.GroupedTask;
 
@@ -141,7 +142,8 @@ final class TaskExecution {
 		}
 		this.cancellation.leave();
 		this.transaction.releaseConnection();
-		ended.whenComplete((value, error) -> end(began, value, (error != null) ? FailureCode.unwrap(error) : null));
+		ended.whenComplete((value, error) -> end(began, value,
+				(error != null) ? FailureCode.unwrap(error) : KotlinValues.failureOf(value)));
 	}
 
 	private CompletionStage<?> invoke() throws Throwable {
@@ -205,6 +207,10 @@ final class TaskExecution {
 		Assert.state(!this.commitLost, CommitFaults.REASON);
 		// The method may have caught the interrupt and returned before its work was done
 		this.cancellation.throwIfCancelled();
+		Throwable failure = KotlinValues.failureOf(value);
+		if (failure != null) {
+			throw new IllegalStateException("The task has returned a failed Result", failure);
+		}
 		if (this.message.isRequest()) {
 			this.message.reply(value);
 		}
