@@ -230,10 +230,12 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		CompletedMessage first = new CompletedMessage(request, message("b", "first"), "a", 10);
 		CompletedMessage second = new CompletedMessage(request, message("b", "second"), "a", 0);
 		assertThat(workflows.find(this.hub, request.id())).map(StoredMessage::key).contains("k");
+		assertThat(workflows.findExisting(this.hub, List.of(request.id(), -1L))).containsExactly(request.id());
 		assertThat(workflows.complete(this.hub, List.of(stale, first, second))).containsExactly(false, true, false);
 		assertThat(workflows.complete(this.hub, List.of(second))).containsExactly(false);
 		assertThat(texts(waiting("b"))).containsExactly("first");
 		assertThat(workflows.find(this.hub, request.id())).isEmpty();
+		assertThat(workflows.findExisting(this.hub, List.of(request.id()))).isEmpty();
 		workflows.forgetKeys(this.hub, List.of("b"));
 		add(keyed("k", "duplicate"));
 		workflows.forgetKeys(this.hub, List.of("a"));

@@ -460,6 +460,22 @@ enum PlantedBug {
 		}
 	},
 
+	/** A node deletes a task without notifying the nodes that have read the task. */
+	DELETE_WITHOUT_ANNOUNCEMENT("D12") {
+		@Override
+		SimulationPlan plan() {
+			return new DeletionsPlan() {
+
+				@Override
+				CompletionStage<Boolean> delete(SimulatedMember member, long id) {
+					return CompletableFuture
+						.completedStage(member.cluster().store().reliableMessages().drop(member.hub().hubId(), id));
+				}
+
+			};
+		}
+	},
+
 	/** A queue starts its tasks at twice their rate. */
 	DOUBLE_THE_RATE("D12") {
 		@Override

@@ -38,6 +38,11 @@ class WorkflowSimulationTests {
 	}
 
 	@Test
+	void invariantsHoldWithTimeoutsAndDeletions() {
+		assertInvariants("workflows with deletions", new DeletionsPlan());
+	}
+
+	@Test
 	void invariantsHoldWithOutageCopies() {
 		assertInvariants("workflows with outage copies", WorkflowsPlan.withOutageCopies());
 	}

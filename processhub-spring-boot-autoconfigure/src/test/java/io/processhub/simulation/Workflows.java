@@ -55,6 +55,8 @@ final class Workflows {
 
 	private final TaskLimitCheck limits;
 
+	private final HungTasks hung;
+
 	private final Map<String, Integer> orders = new HashMap<>();
 
 	private int numbers;
@@ -64,6 +66,7 @@ final class Workflows {
 		this.world = cluster.world();
 		this.outcomes = new OutcomeCheck(cluster);
 		this.limits = new TaskLimitCheck(cluster);
+		this.hung = new HungTasks(cluster);
 	}
 
 	static boolean isOwn(String id) {
@@ -87,7 +90,7 @@ final class Workflows {
 			this.outcomes.started(task, context.idempotencyKey());
 			return CompletableFuture.completedFuture(0);
 		}, 1, Duration.ofSeconds(3), (task) -> "");
-		return List.of(
+		return List.of(this.hung.queueType(member),
 				stored(Requester.TYPE, Requester.class, Requester.Journal.class, () -> new Requester(this.cluster)),
 				stored(Responder.TYPE, Responder.class, int[].class, () -> new Responder(member)),
 				this.cluster.plan().queueType(this.limits.observe(step, member)),
@@ -119,6 +122,9 @@ final class Workflows {
 	}
 
 	private void act(SimulatedMember member, RandomStream random) {
+		if (this.cluster.plan() instanceof DeletionsPlan plan) {
+			this.hung.act(member, random, plan);
+		}
 		if (random.chance(0.15)) {
 			Job job = new Job(this.numbers++);
 			member.hub().submit(job).thenRun(() -> this.outcomes.submitted(job));

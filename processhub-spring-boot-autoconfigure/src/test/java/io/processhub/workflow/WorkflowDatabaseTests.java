@@ -266,6 +266,32 @@ class WorkflowDatabaseTests {
 		}
 
 		@Test
+		void deletionInterruptsARunningTaskAndRollsBack() throws InterruptedException {
+			CountDownLatch begun = new CountDownLatch(1);
+			CompletableFuture<Integer> completion = new CompletableFuture<>();
+			this.steps.on(this.name, (run) -> {
+				write("a");
+				TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+					@Override
+					public void afterCompletion(int status) {
+						completion.complete(status);
+					}
+				});
+				begun.countDown();
+				assertThatExceptionOfType(InterruptedException.class).isThrownBy(new CountDownLatch(1)::await);
+			});
+			startOnFirstNode(queueOf(new Booking(this.name)));
+			this.hub.submit(new Booking(this.name));
+			begun.await();
+			this.hub.dropMessage(this.hub.messages(MessageQuery.of(MessageStatus.WAITING)).join().items().get(0).id())
+				.join();
+			assertThat(completion).succeedsWithin(DatabaseCluster.TIMEOUT)
+				.isEqualTo(TransactionSynchronization.STATUS_ROLLED_BACK);
+			assertThat(ledger(this.name)).isEmpty();
+		}
+
+		@Test
 		void rollbackOnlyRetriesTheTaskAndTheReply() {
 			Stream.of(this.name, "reply " + this.name)
 				.forEach((step) -> this.steps.once(step,

@@ -1,0 +1,71 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link TaskConnections}.
+ */
+class TaskConnectionsTests {
+
+	@ParameterizedTest
+	@CsvSource({ "1, 1, 0", "2, 1, 0", "4, 3, 0", "10, 8, 1" })
+	void tasksLeaveAConnectionToTheApplication(int poolSize, int forFirst, int forSecond) {
+		TaskConnections share = new TaskConnections(() -> poolSize);
+		assertThat(new BusyTask(share).permits).hasSize(forFirst);
+		assertThat(new BusyTask(share).permits).hasSize(forSecond);
+		assertThat(new BusyTask(share).permits).isEmpty();
+	}
+
+	@Test
+	void waitingTasksTakeTurns() {
+		TaskConnections share = new TaskConnections(() -> 2);
+		BusyTask first = new BusyTask(share);
+		BusyTask second = new BusyTask(share);
+		first.permits.remove(0).release();
+		first.permits.remove(0).release();
+		assertThat(first.permits).isEmpty();
+		second.permits.remove(0).release();
+		assertThat(first.permits).hasSize(1);
+	}
+
+	@Test
+	void permitThatWasNeverGrantedFreesNoConnection() {
+		TaskConnections share = new TaskConnections(() -> 2);
+		BusyTask task = new BusyTask(share);
+		share.request(task).release();
+		assertThat(task.permits).hasSize(1);
+	}
+
+	private static final class BusyTask implements TaskConnections.Borrower {
+
+		private final List<TaskConnections.Permit> permits = new ArrayList<>();
+
+		private final TaskConnections share;
+
+		BusyTask(TaskConnections share) {
+			this.share = share;
+			onAvailable();
+		}
+
+		@Override
+		public void onAvailable() {
+			while (this.share.availableTo(this) > 0) {
+				this.permits.add(this.share.request(this));
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,230 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.workflow;
+
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
+
+import com.zaxxer.hikari.HikariDataSource;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import reactor.core.publisher.Mono;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.transaction.annotation.Transactional;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageQuery;
+import io.processhub.MessageStatus;
+import io.processhub.ProcessHubOperations;
+import io.processhub.annotation.HubTask;
+import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
+import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.process.TaskContext;
+import io.processhub.test.ManualTime;
+import io.processhub.test.ProcessHubTestAutoConfiguration;
+import io.processhub.test.ProcessHubTester;
+import io.processhub.testing.transaction.Ledger;
+import io.processhub.testing.transaction.TestDatabase;
+import io.processhub.testing.transaction.TransactionConfiguration;
+import io.processhub.testing.transaction.TransactionSetup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests for tasks that block a thread and a connection, with a real pool in manual time.
+ */
+@Tag("integration")
+@Timeout(120)
+@ExtendWith(OutputCaptureExtension.class)
+class BlockingTaskTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+	private static final ConditionFactory WAIT = await().pollInterval(Duration.ofMillis(10))
+		.atMost(Duration.ofSeconds(60));
+
+	private final Steps steps = new Steps();
+
+	private final Semaphore begun = new Semaphore(0);
+
+	private final CompletableFuture<Void> gate = new CompletableFuture<>();
+
+	private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+
+	private TestDatabase database;
+
+	private ProcessHubOperations hub;
+
+	private ManualTime time;
+
+	private void start(TransactionSetup setup, String... properties) {
+		this.database = setup.createDatabase();
+		TestPropertyValues.of(this.database.properties(this.database.url()))
+			.and("spring.datasource.hikari.maximum-pool-size=4", "test.timeout=" + TIMEOUT,
+					"processhub.messages.retry.max-attempts=1")
+			.and(properties)
+			.applyTo(this.context);
+		this.context.registerBean(Steps.class, () -> this.steps);
+		this.context.register(Application.class);
+		this.context.refresh();
+		this.hub = this.context.getBean(ProcessHubOperations.class);
+		this.time = this.context.getBean(ManualTime.class);
+	}
+
+	@AfterEach
+	void stop() {
+		this.gate.complete(null);
+		this.context.close();
+	}
+
+	@Test
+	void timeoutInterruptsTheTaskAndRollsBackDespiteNoRollbackFor() throws Exception {
+		start(TransactionSetup.H2_JPA);
+		this.steps.on("a", (run) -> {
+			this.context.getBean(Ledger.class).add("a", "entry");
+			this.begun.release();
+			this.gate.get();
+		});
+		runIntoTimeout(new Export("a", 0));
+		assertTimedOut();
+		assertThat(this.database.ledger("a")).isEmpty();
+	}
+
+	@Test
+	void timeoutInterruptsAMonoThatBlocksItsSubscriber() throws Exception {
+		start(TransactionSetup.H2_JDBC);
+		this.steps.on("a", (run) -> {
+			this.begun.release();
+			this.gate.get();
+		});
+		runIntoTimeout("a");
+		assertTimedOut();
+	}
+
+	@Test
+	void abandonedAttemptIsLoggedWithItsStackAndCannotCommit(CapturedOutput output) throws Exception {
+		start(TransactionSetup.H2_JDBC);
+		this.steps.on("a", (run) -> {
+			this.context.getBean(Ledger.class).add("a", "entry");
+			this.begun.release();
+			this.gate.join();
+		});
+		runIntoTimeout(new Export("a", 0));
+		WAIT.until(() -> {
+			this.time.advanceWithoutWaiting(Duration.ofMillis(500));
+			return output.getAll().contains("is abandoned");
+		});
+		this.gate.complete(null);
+		assertTimedOut();
+		assertThat(output.getAll()).containsSubsequence("is abandoned", "CancellationException", "Exports.export");
+		assertThat(this.database.ledger("a")).isEmpty();
+	}
+
+	@Test
+	void transactionalTasksOfManyKeysLeaveAConnection() throws Exception {
+		start(TransactionSetup.H2_JDBC);
+		this.steps.on("a", (run) -> {
+			this.begun.release();
+			this.gate.get();
+		});
+		IntStream.range(0, 20).forEach((tenant) -> this.hub.submit(new Export("a", tenant)));
+		this.begun.acquire(3);
+		this.steps.on("other", (run) -> this.begun.release());
+		WAIT.until(() -> this.hub.size() == 20);
+		this.hub.submit("other");
+		this.begun.acquire();
+		pool().getConnection().close();
+		assertThat(this.steps.runs("a")).hasSize(3);
+		this.gate.complete(null);
+		assertThat(failures()).isEmpty();
+		assertThat(this.steps.runs("a")).hasSize(20);
+	}
+
+	@Test
+	void waitingForAnExhaustedPoolUsesNoAttempt(CapturedOutput output) throws Exception {
+		start(TransactionSetup.H2_JPA, "spring.datasource.hikari.connection-timeout=1000");
+		List<Connection> connections = new ArrayList<>();
+		for (int i = 0; i < 4; i++) {
+			connections.add(pool().getConnection());
+		}
+		this.hub.submit(new Export("a", 0));
+		WAIT.until(() -> output.getAll().contains("No database connection is available"));
+		connections.forEach(JdbcUtils::closeConnection);
+		this.time.advance(Duration.ofSeconds(2));
+		assertThat(failures()).isEmpty();
+		assertThat(this.steps.runs("a")).extracting(Steps.Run::attempt).containsExactly(1);
+	}
+
+	private HikariDataSource pool() {
+		return this.context.getBean(HikariDataSource.class);
+	}
+
+	private void runIntoTimeout(Object task) throws InterruptedException {
+		this.hub.submit(task);
+		this.begun.acquire();
+		this.time.advanceWithoutWaiting(TIMEOUT);
+	}
+
+	private void assertTimedOut() {
+		assertThat(failures()).singleElement().extracting(MessageInfo::error).asString().contains("TimeoutException");
+	}
+
+	private List<MessageInfo> failures() {
+		this.context.getBean(ProcessHubTester.class).awaitQuiet();
+		return this.hub.messages(MessageQuery.of(MessageStatus.FAILED)).join().items();
+	}
+
+	record Export(String name, int tenant) {
+	}
+
+	static class Exports {
+
+		@Autowired
+		private Steps steps;
+
+		@HubTask(per = "tenant", timeout = "${test.timeout}")
+		@Transactional(noRollbackFor = InterruptedException.class)
+		void export(Export export, TaskContext task) throws Exception {
+			this.steps.run(export.name(), task);
+		}
+
+		@HubTask(timeout = "${test.timeout}")
+		Mono<Void> fetch(String name) {
+			return Mono.fromRunnable(() -> this.steps.run(name));
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@AutoConfigurationPackage
+	@ImportAutoConfiguration({ ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class,
+			ProcessHubTestAutoConfiguration.class })
+	@Import({ TransactionConfiguration.class, Exports.class })
+	static class Application {
+
+	}
+
+}
