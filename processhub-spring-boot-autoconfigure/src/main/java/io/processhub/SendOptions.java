@@ -29,7 +29,7 @@ public final class SendOptions {
 
 	private static final Duration MAX_DELAY = Duration.ofDays(36_500);
 
-	private static final SendOptions DURABLE = new SendOptions(Duration.ZERO, null, null);
+	private static final SendOptions DURABLE = new SendOptions(Duration.ZERO, null, null, false);
 
 	private final Duration delay;
 
@@ -37,10 +37,13 @@ public final class SendOptions {
 
 	private final @Nullable String key;
 
-	private SendOptions(Duration delay, @Nullable Instant time, @Nullable String key) {
+	private final boolean replacing;
+
+	private SendOptions(Duration delay, @Nullable Instant time, @Nullable String key, boolean replacing) {
 		this.delay = delay;
 		this.time = time;
 		this.key = key;
+		this.replacing = replacing;
 	}
 
 	/**
@@ -59,7 +62,7 @@ public final class SendOptions {
 	public SendOptions after(Duration delay) {
 		Assert.notNull(delay, "'delay' must not be null");
 		Assert.isTrue(!delay.isNegative(), "'delay' must not be negative");
-		return new SendOptions(delay, null, this.key);
+		return new SendOptions(delay, null, this.key, this.replacing);
 	}
 
 	/**
@@ -70,13 +73,14 @@ public final class SendOptions {
 	 */
 	public SendOptions at(Instant time) {
 		Assert.notNull(time, "'time' must not be null");
-		return new SendOptions(Duration.ZERO, time, this.key);
+		return new SendOptions(Duration.ZERO, time, this.key, this.replacing);
 	}
 
 	/**
 	 * Return a copy with an idempotency key. The message is ignored if the hub already
 	 * stores a message with the same key, for any process, or has handled one within
-	 * {@code processhub.messages.keep-keys}.
+	 * {@code processhub.messages.keep-keys}. The hub logs a warning if that message has
+	 * another recipient or type.
 	 * @param key the key, of at most {@value #MAX_KEY_LENGTH} characters
 	 * @return the options
 	 */
@@ -86,7 +90,26 @@ public final class SendOptions {
 				"'key' must not be longer than " + MAX_KEY_LENGTH + " characters");
 		Assert.isTrue(key.indexOf(0) < 0 && StandardCharsets.UTF_8.newEncoder().canEncode(key),
 				"'key' must be valid Unicode without U+0000");
-		return new SendOptions(this.delay, this.time, key);
+		return new SendOptions(this.delay, this.time, key, this.replacing);
+	}
+
+	/**
+	 * Return a copy whose message replaces the unhandled message with the same
+	 * {@linkplain #key(String) key}. The new message is always stored, even if the key
+	 * belongs to a message that has been handled. Together with {@link #after}, this
+	 * debounces a series of messages. The options must have a key when they are used.
+	 * @return the options
+	 */
+	public SendOptions replacing() {
+		return new SendOptions(this.delay, this.time, this.key, true);
+	}
+
+	/**
+	 * Return whether the message replaces the one with the same key.
+	 * @return whether {@link #replacing()} has been called
+	 */
+	public boolean isReplacing() {
+		return this.replacing;
 	}
 
 	/**
@@ -112,17 +135,19 @@ public final class SendOptions {
 	@Override
 	public boolean equals(@Nullable Object other) {
 		return other instanceof SendOptions that && this.delay.equals(that.delay)
-				&& Objects.equals(this.time, that.time) && Objects.equals(this.key, that.key);
+				&& Objects.equals(this.time, that.time) && Objects.equals(this.key, that.key)
+				&& this.replacing == that.replacing;
 	}
 
 	@Override
 	public int hashCode() {
-		return Objects.hash(this.delay, this.time, this.key);
+		return Objects.hash(this.delay, this.time, this.key, this.replacing);
 	}
 
 	@Override
 	public String toString() {
-		return "SendOptions[after=%s, at=%s, key=%s]".formatted(this.delay, this.time, this.key);
+		return "SendOptions[after=%s, at=%s, key=%s, replacing=%s]".formatted(this.delay, this.time, this.key,
+				this.replacing);
 	}
 
 }

@@ -18,6 +18,7 @@ import io.processhub.engine.messages.MessageDeletions;
 import io.processhub.engine.messages.MessageNotifier;
 import io.processhub.engine.messages.MessagePoller;
 import io.processhub.engine.messages.MessageReader;
+import io.processhub.engine.messages.MessageReplacements;
 import io.processhub.engine.messages.MessageResults;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.messages.MessageWriter;
@@ -62,8 +63,9 @@ final class DurableParts {
 				hub.sleeping);
 		MessageNotifier notifier = new MessageNotifier(context, hub.registry, hub.nodes, hub.requests, readiness,
 				creator, reader, absent, messages, new CommitReads(hub.supervisor, reader));
-		DurableSender sender = new DurableSender(hub.calls, table, writer, notifier, specs, observer,
-				ports.propagation(), ports.scheduler(), hub.settings.callTimeout());
+		DurableSender sender = new DurableSender(hub.calls, table, writer, notifier,
+				new MessageReplacements(messages, tasks::currentMessageId), specs, observer, ports.propagation(),
+				ports.scheduler(), hub.settings.callTimeout());
 		return new DurableMessages(table, messages, sender, writer, reader, results,
 				new MessagePoller(context, hub.nodes, readiness, table, notifier),
 				new MessageBacklog(messages, notifier), new MessageGroups(context, table, notifier), notifier,

@@ -138,6 +138,21 @@ public interface WorkflowMessageStore extends MessageStore {
 	boolean cancel(String hub, String key);
 
 	/**
+	 * Mark a message as a replacement, without blocking. A commit that later adds this
+	 * instance, in any method of the store or its transactions, must not skip it as a
+	 * duplicate. Instead, the commit deletes the message or the retained key that is in
+	 * the way. The message may never be added, so keep only a weak reference to it. A
+	 * decorator that copies messages must call this method for the copy.
+	 * @param message a message with a key
+	 * @param replacement the callbacks, which do not refer to the message
+	 */
+	default void prepareReplacement(NewMessage message, Replacement replacement) {
+		throw new UnsupportedOperationException(
+				"SendOptions.replacing() needs prepareReplacement(), which is not implemented by "
+						+ getClass().getName());
+	}
+
+	/**
 	 * Return whether a commit that adds an outcome, with a state or in place of a
 	 * request, also deletes the delayed message with its
 	 * {@link NewMessage#cancelledKey()}. Otherwise the hub cancels a timeout only after

@@ -28,10 +28,12 @@ import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
+import io.processhub.store.KeyedMessages;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
+import io.processhub.store.Replacement;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.WorkflowMessageStore;
@@ -50,7 +52,10 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 	private final InMemoryProcessStore processes;
 
+	private final KeyedMessages keyed;
+
 	InMemoryMessageStore(InMemoryProcessStore processes) {
+		this.keyed = new KeyedMessages(processes::now);
 		this.processes = processes;
 	}
 
@@ -67,12 +72,46 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	public synchronized void add(String hub, List<NewMessage> messages) {
 		for (NewMessage message : messages) {
 			String key = message.key();
-			if (key == null || entries(hub).values().stream().noneMatch((entry) -> key.equals(entry.message.key()))) {
+			if (key == null || claimKey(hub, key, message)) {
 				Entry entry = new Entry(++this.lastId, message);
 				entries(hub).put(entry.id, entry);
 				Optional.ofNullable(message.cancelledKey()).ifPresent((timeout) -> cancel(hub, timeout));
 			}
 		}
+	}
+
+	/**
+	 * Return whether the key of a message is free, after any replacement.
+	 */
+	private boolean claimKey(String hub, String key, NewMessage message) {
+		Entry holder = entries(hub).values()
+			.stream()
+			.filter((entry) -> key.equals(entry.message.key()))
+			.findFirst()
+			.orElse(null);
+		if (holder == null) {
+			return true;
+		}
+		NewMessage old = holder.message;
+		Replacement replacement = this.keyed.replacement(message);
+		if (replacement == null) {
+			this.keyed.reportIfDifferent(hub, message, old.processId(), old.name());
+		}
+		else if (replacement.spares(holder.id)) {
+			holder.message = new NewMessage(old.processId(), null, old.name(), old.body(), old.sentAt(), old.dueAt());
+		}
+		else {
+			entries(hub).remove(holder.id);
+			if (holder.status == MessageStatus.WAITING) {
+				replacement.onDeleted(holder.id);
+			}
+		}
+		return replacement != null;
+	}
+
+	@Override
+	public void prepareReplacement(NewMessage message, Replacement replacement) {
+		this.keyed.prepareReplacement(message, replacement);
 	}
 
 	@Override
@@ -321,7 +360,7 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 		private final long id;
 
-		private final NewMessage message;
+		private NewMessage message;
 
 		/**
 		 * The status, or {@code null} if the message was handled and is kept only for its

@@ -403,4 +403,8 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 
 	}
 
+	Instant now() {
+		return this.clock.instant();
+	}
+
 }

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,8 @@ import org.slf4j.MDC;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Import;
 import org.springframework.util.Assert;
 
@@ -82,6 +85,26 @@ class DurableMessageTests {
 		sent.forEach((entry) -> ids.forEach((id) -> this.hub.send(id, entry, DURABLE)));
 		assertThat(ids).allSatisfy((id) -> assertThat(entries(id)).isEqualTo(sent));
 		assertThat(list(MessageStatus.WAITING)).isEmpty();
+	}
+
+	@Test
+	void delayedReplacementsAreDebounced() {
+		SendOptions debounced = DURABLE.key("edit").after(Duration.ofSeconds(10)).replacing();
+		for (int pause : new int[] { 6, 7, 12, 13 }) {
+			this.hub.send("stored-1", "before " + pause, debounced).join();
+			this.time.advance(Duration.ofSeconds(pause));
+		}
+		assertThat(entries("stored-1")).containsExactly("before 12", "before 13");
+		assertThatIllegalArgumentException().isThrownBy(() -> this.hub.send("stored-1", "a", DURABLE.replacing()))
+			.withMessageContaining("needs a key");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void duplicateOfAnotherTypeIsReported(CapturedOutput output) {
+		this.hub.send("stored-1", "a", DURABLE.key("shared"));
+		this.hub.send("stored-1", new Entry("b"), DURABLE.key("shared")).join();
+		assertThat(output).contains("its key 'shared' belongs to the message String");
 	}
 
 	@Test

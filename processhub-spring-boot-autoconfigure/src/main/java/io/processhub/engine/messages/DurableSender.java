@@ -55,6 +55,8 @@ public final class DurableSender {
 
 	private final MessageNotifier notifier;
 
+	private final MessageReplacements replacements;
+
 	private final SpecReader specs;
 
 	private final Observer observer;
@@ -66,12 +68,13 @@ public final class DurableSender {
 	private final Duration callTimeout;
 
 	public DurableSender(CallContext calls, MessageTable table, MessageWriter writer, MessageNotifier notifier,
-			SpecReader specs, Observer observer, Propagation propagation, HubScheduler scheduler,
-			Duration callTimeout) {
+			MessageReplacements replacements, SpecReader specs, Observer observer, Propagation propagation,
+			HubScheduler scheduler, Duration callTimeout) {
 		this.calls = calls;
 		this.table = table;
 		this.writer = writer;
 		this.notifier = notifier;
+		this.replacements = replacements;
 		this.specs = specs;
 		this.observer = observer;
 		this.propagation = propagation;
@@ -106,7 +109,7 @@ public final class DurableSender {
 			Instant now = this.table.now();
 			return new NewMessage(id, options.key(), shorten(MessageNames.of(message)),
 					this.table.serializer().write(content, through), now, options.dueAt(now));
-		}, this::store);
+		}, (created) -> store(created, options));
 	}
 
 	/**
@@ -173,22 +176,27 @@ public final class DurableSender {
 		return transaction;
 	}
 
-	CommitFuture store(NewMessage message) {
+	CommitFuture store(NewMessage message, SendOptions options) {
+		MessageReplacements.Pending replacement = options.isReplacing() ? this.replacements.prepare(message) : null;
 		CallingProcesses callers = this.calls.supervisor().callers();
 		StoredSender process = callers.storedSender();
 		MessageTransaction transaction = joinTransaction(process);
 		if (transaction != null) {
 			Thread thread = Thread.currentThread();
-			return follow(message, transaction.add(this.calls.hubId(), message),
-					"was not sent: its transaction was rolled back", () -> Thread.currentThread() == thread,
-					() -> Worker.waitForFuture(thread));
+			CompletionStage<Boolean> committed = transaction.add(this.calls.hubId(), message);
+			this.replacements.withdrawAfter(committed, replacement);
+			return follow(message, committed, "was not sent: its transaction was rolled back",
+					() -> Thread.currentThread() == thread, () -> Worker.waitForFuture(thread));
 		}
 		if (process != null) {
-			return follow(message, process.include(message),
+			CompletionStage<Boolean> committed = process.include(message);
+			this.replacements.withdrawAfter(committed, replacement);
+			return follow(message, committed,
 					"may not have been sent: its sender ended before the save of its last state was confirmed",
 					() -> callers.isCurrentProcess(process.id()), process.blockedOn());
 		}
-		return follow(message, this.writer.add(message, callers.currentProcess()),
+		CompletionStage<Boolean> written = this.writer.add(message, options.isReplacing(), callers.currentProcess());
+		return follow(message, this.replacements.withdrawAfter(written, replacement),
 				"was not sent: the process store rejected it or is unavailable. See the log for details", () -> false,
 				null);
 	}

@@ -10,9 +10,12 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -43,7 +46,8 @@ import io.processhub.time.Backoff;
  * queued during the previous one.
  * <p>
  * A message whose idempotency key is locked by another transaction is set aside, and is
- * committed alone once that transaction has ended.
+ * committed alone once that transaction has ended. Replacements with the same key keep
+ * their order, so that the last one wins.
  */
 public final class MessageWriter {
 
@@ -81,6 +85,11 @@ public final class MessageWriter {
 	 */
 	private final Set<QueuedMessage> locked = new LinkedHashSet<>();
 
+	/**
+	 * The last replacement that has been set aside for each key.
+	 */
+	private final Map<String, QueuedMessage> lastLocked = new ConcurrentHashMap<>();
+
 	private final AtomicLong sent = new AtomicLong();
 
 	private final CoalescingTask writeTask;
@@ -115,8 +124,9 @@ public final class MessageWriter {
 	 * @return a stage that completes with whether the message was committed, and fails if
 	 * the outcome is unknown
 	 */
-	CompletionStage<Boolean> add(NewMessage message, @Nullable String sender) {
-		QueuedMessage pending = new QueuedMessage(message, sender, this.sent.getAndIncrement(), this.context.now());
+	CompletionStage<Boolean> add(NewMessage message, boolean replacing, @Nullable String sender) {
+		QueuedMessage pending = new QueuedMessage(message, replacing, sender, this.sent.getAndIncrement(),
+				this.context.now());
 		synchronized (this) {
 			if (this.waitingBytes >= MAX_WAITING_BYTES) {
 				throw new MailboxFullException(this.context.hubId(), message.processId(),
@@ -182,6 +192,14 @@ public final class MessageWriter {
 	private CompletionStage<?> write() {
 		List<QueuedMessage> batch = nextBatch();
 		if (batch.isEmpty()) {
+			return CompletableFuture.completedStage(null);
+		}
+		List<QueuedMessage> behind = batch.stream()
+			.filter((pending) -> pending.replacing && this.lastLocked.containsKey(pending.message.key()))
+			.toList();
+		if (!behind.isEmpty()) {
+			behind.forEach((pending) -> setAside(pending, new IllegalStateException("Its key is locked")));
+			this.writeTask.trigger();
 			return CompletableFuture.completedStage(null);
 		}
 		return this.table
@@ -252,7 +270,7 @@ public final class MessageWriter {
 		long now = this.context.now();
 		failPermanently(all().stream()
 			.filter((pending) -> this.table.isClosed() || now - pending.since > RETRY_TIMEOUT.toNanos()
-					|| (pending.uncertain && pending.message.key() == null))
+					|| pending.isUnsafeToRetry())
 			.toList(), failure);
 		return true;
 	}
@@ -264,7 +282,13 @@ public final class MessageWriter {
 		}
 		pending.dequeued.complete(null);
 		this.context.later(OVERTAKING_DELAY, this.writeTask::trigger);
-		writeLocked(pending).whenComplete((done, failure) -> {
+		String key = Objects.requireNonNull(pending.message.key());
+		QueuedMessage previous = pending.replacing ? this.lastLocked.put(key, pending) : null;
+		CompletionStage<Boolean> written = (previous != null)
+				? previous.committed.exceptionally((failure) -> false).thenCompose((ended) -> writeLocked(pending))
+				: writeLocked(pending);
+		written.whenComplete((done, failure) -> {
+			this.lastLocked.remove(key, pending);
 			if (failure != null) {
 				failPermanently(List.of(pending), FailureCode.unwrap(failure));
 			}
@@ -294,8 +318,8 @@ public final class MessageWriter {
 			if (cause instanceof UncertainCommitException) {
 				pending.uncertain = true;
 			}
-			return (cause instanceof StoreRefusedException) ? CompletableFuture.failedStage(cause)
-					: this.table.retry(cause, () -> writeLocked(pending));
+			return (cause instanceof StoreRefusedException || pending.isUnsafeToRetry())
+					? CompletableFuture.failedStage(cause) : this.table.retry(cause, () -> writeLocked(pending));
 		});
 	}
 

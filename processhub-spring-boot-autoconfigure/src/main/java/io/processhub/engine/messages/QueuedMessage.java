@@ -26,6 +26,8 @@ public final class QueuedMessage {
 
 	final NewMessage message;
 
+	final boolean replacing;
+
 	/**
 	 * The process whose handler has sent the message, or {@code null} if another thread
 	 * has.
@@ -44,11 +46,19 @@ public final class QueuedMessage {
 	 */
 	volatile boolean uncertain;
 
-	QueuedMessage(NewMessage message, @Nullable String sender, long number, long since) {
+	QueuedMessage(NewMessage message, boolean replacing, @Nullable String sender, long number, long since) {
 		this.message = message;
+		this.replacing = replacing;
 		this.sender = sender;
 		this.number = number;
 		this.since = since;
+	}
+
+	/**
+	 * Return whether another commit could store the message a second time.
+	 */
+	boolean isUnsafeToRetry() {
+		return this.uncertain && (this.message.key() == null || this.replacing);
 	}
 
 	int size() {

@@ -63,7 +63,7 @@ public final class RequestSender {
 		return this.sender.send(queue, task,
 				(content) -> this.messages.create(
 						write(content, randomUuid().toString(), queue, null, WorkflowHeader.Expected.NOTHING), options),
-				this.sender::store);
+				(created) -> this.sender.store(created, options));
 	}
 
 	/**

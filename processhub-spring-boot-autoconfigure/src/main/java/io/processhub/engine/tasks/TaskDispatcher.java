@@ -195,4 +195,11 @@ public final class TaskDispatcher {
 		return drain();
 	}
 
+	/**
+	 * Return the message id of the task whose method is running on the calling thread.
+	 */
+	public @Nullable Long currentMessageId() {
+		return (this.environment.current().get() instanceof TaskTransaction task) ? task.messageId() : null;
+	}
+
 }

@@ -29,6 +29,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
+import io.processhub.store.KeyedMessages;
 import io.processhub.store.NewMessage;
 
 /**
@@ -114,10 +115,10 @@ final class InnodbKeys implements TransactionSynchronization {
 	 * Add a message that has a key.
 	 * @param insert inserts the message, unless its key exists
 	 */
-	void add(String hub, NewMessage message, Runnable insert) {
+	void add(String hub, NewMessage message, KeyedMessages keyed, Runnable insert) {
 		Key key = new Key(hub, Objects.requireNonNull(message.key()));
 		Long id = this.cancelled.get(key);
-		if (!((id != null) ? reuse(id, message) : isDuplicate(key))) {
+		if (!((id != null) ? reuse(id, message) : isDuplicate(key, message, keyed))) {
 			beforeInsert(hub, key.name());
 			insert.run();
 		}
@@ -149,10 +150,27 @@ final class InnodbKeys implements TransactionSynchronization {
 	 * Return whether a key is known to exist. The lookup is worth its cost only on MySQL,
 	 * where the insert of a duplicate locks the end of the table against all inserts.
 	 */
-	private boolean isDuplicate(Key key) {
+	private boolean isDuplicate(Key key, NewMessage message, KeyedMessages keyed) {
 		Long id = (this.dialect == Dialect.MYSQL) ? findCommitted(key, "") : null;
-		return id != null
-				&& !this.jdbc.queryForList("SELECT ID FROM " + this.table + " WHERE ID = ? FOR UPDATE", id).isEmpty();
+		return id != null && !this.jdbc
+			.query("SELECT PROCESS_ID, NAME FROM " + this.table + " WHERE ID = ? FOR UPDATE", (row, number) -> {
+				keyed.reportIfDifferent(key.hub(), message, row.getString(1), row.getString(2));
+				return true;
+			}, id)
+			.isEmpty();
+	}
+
+	/**
+	 * Store a message in place of the one with its key.
+	 * @see MessageKeys#replace
+	 */
+	void replace(String hub, NewMessage message, MessageKeys keys, BooleanSupplier insert) {
+		Key key = new Key(hub, Objects.requireNonNull(message.key()));
+		keys.replace(this.jdbc, hub, message,
+				() -> this.inserted.contains(key) ? keys.find(this.jdbc, hub, message) : findCommitted(key, ""), () -> {
+					beforeInsert(hub, key.name());
+					return insert.getAsBoolean();
+				});
 	}
 
 	private @Nullable Long findCommitted(Key key, String condition) {

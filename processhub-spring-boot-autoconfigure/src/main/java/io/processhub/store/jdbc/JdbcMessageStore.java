@@ -36,6 +36,7 @@ import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
 import io.processhub.store.QueueRead;
+import io.processhub.store.Replacement;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.UncertainCommitException;
@@ -106,7 +107,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	public void add(String hub, List<NewMessage> messages) {
 		AtomicBoolean committing = new AtomicBoolean();
 		try {
-			if (this.transaction.isPostgresql()) {
+			if (this.transaction.isPostgresql() && messages.stream().noneMatch(this.rows.keys()::isReplacement)) {
 				// With auto-commit, every broken connection would leave the outcome
 				// unknown
 				this.transaction.executeAndCommit(() -> {
@@ -115,10 +116,11 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 				});
 				return;
 			}
-			this.transaction.executeWithoutResult((status) -> {
+			this.access.change(() -> {
 				this.locks.checkChanges(hub, messages::stream);
 				this.rows.add(this.jdbc, hub, messages);
 				committing.set(true);
+				return true;
 			});
 		}
 		catch (RuntimeException ex) {
@@ -334,6 +336,11 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 		change(hub, id, () -> this.jdbc.update(
 				"UPDATE " + this.table + " SET LAST_ERROR = ? WHERE ID = ?" + AND_PHASE + "= " + MessageRows.WAITING,
 				new SqlParameterValue(Types.VARCHAR, error), id));
+	}
+
+	@Override
+	public void prepareReplacement(NewMessage message, Replacement replacement) {
+		this.rows.keys().keyed().prepareReplacement(message, replacement);
 	}
 
 	@Override

@@ -84,15 +84,41 @@ final class JdbcMessageTransaction implements MessageTransaction {
 	public CompletionStage<Boolean> add(String hub, NewMessage message) {
 		TransactionWatch watch = TransactionWatch.of(this.bound, this.markers);
 		watch.beforeWrite();
-		Runnable insert = () -> UncommittedMessages.of(watch, this.jdbc, this.rows).insert(hub, message);
+		BooleanSupplier insert = () -> UncommittedMessages.of(watch, this.jdbc, this.rows).insert(hub, message);
 		InnodbKeys keys = (message.key() != null) ? this.joined.keys(this.jdbc, watch) : null;
-		if (keys != null) {
-			keys.add(hub, message, insert);
+		if (this.rows.keys().isReplacement(message)) {
+			replace(hub, message, keys, insert);
+		}
+		else if (keys != null) {
+			keys.add(hub, message, this.rows.keys().keyed(), () -> insertOrReport(hub, message, insert));
 		}
 		else {
-			insert.run();
+			insertOrReport(hub, message, insert);
 		}
 		return watch.end();
+	}
+
+	private void replace(String hub, NewMessage message, @Nullable InnodbKeys innodb, BooleanSupplier insert) {
+		MessageKeys keys = this.rows.keys();
+		if (innodb != null) {
+			innodb.replace(hub, message, keys, insert);
+		}
+		else {
+			byIndex(() -> keys.replace(this.jdbc, hub, message, () -> keys.find(this.jdbc, hub, message), insert));
+		}
+	}
+
+	private void insertOrReport(String hub, NewMessage message, BooleanSupplier insert) {
+		if (!insert.getAsBoolean()) {
+			byIndex(() -> this.rows.keys().reportCollision(this.jdbc, hub, message));
+		}
+	}
+
+	private void byIndex(Runnable statements) {
+		this.joined.byIndex(this.jdbc, () -> {
+			statements.run();
+			return true;
+		});
 	}
 
 	@Override

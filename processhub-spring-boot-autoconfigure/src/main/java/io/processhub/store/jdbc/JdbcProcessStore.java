@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
+
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import io.processhub.store.CommitReader;
+import io.processhub.store.KeyedMessages;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.MessageStore;
 import io.processhub.store.ProcessStore;
@@ -143,15 +145,16 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 		this.table = tablePrefix + "PROCESS";
 		this.tombstones = new Tombstones(this.jdbc, this.table, REMOVED);
 		this.states = new StateRows(this.table, clock);
-		this.batches = new PostgresqlBatches(dataSource, this.transaction, tablePrefix, this.states.acknowledged(),
-				clock);
+		MessageKeys keys = new MessageKeys(tablePrefix + "MESSAGE", new KeyedMessages(clock));
+		this.batches = new PostgresqlBatches(dataSource, this.transaction, tablePrefix, keys,
+				this.states.acknowledged(), clock);
 		this.taken = new TakenRows(this.jdbc, this.table, clock, this.states, this.tombstones);
 		this.takes = new PostgresqlTakes(dataSource, this.transaction, this.table, this.states.acknowledged(), clock);
 		this.passivated = new PassivatedRows(this.jdbc, this.transaction, this.table, clock);
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
 		this.markers = new TransactionMarkers(dataSource, this.table, clock);
 		this.joined = new JoinedWrites(dataSource, tablePrefix + "MESSAGE");
-		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states);
+		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states, keys);
 		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, applicationDataSource,
 				tablePrefix + "MESSAGE", this.messageRows, this.batches, this.markers, this.joined);
 		this.noMessages = noMessages;

@@ -61,9 +61,16 @@ final class MessageRows {
 
 	private final StateRows states;
 
-	MessageRows(String table, StateRows states) {
+	private final MessageKeys keys;
+
+	MessageRows(String table, StateRows states, MessageKeys keys) {
 		this.table = table;
 		this.states = states;
+		this.keys = keys;
+	}
+
+	MessageKeys keys() {
+		return this.keys;
 	}
 
 	/**
@@ -131,21 +138,36 @@ final class MessageRows {
 	}
 
 	void add(JdbcTemplate jdbc, String hub, List<NewMessage> messages) {
+		int from = 0;
+		for (int i = 0; i < messages.size(); i++) {
+			NewMessage message = messages.get(i);
+			if (this.keys.isReplacement(message)) {
+				addUnlessDuplicate(jdbc, hub, messages.subList(from, i));
+				this.keys.replace(jdbc, hub, message, () -> this.keys.find(jdbc, hub, message),
+						() -> insert(jdbc, hub, message) != null);
+				from = i + 1;
+			}
+		}
+		addUnlessDuplicate(jdbc, hub, messages.subList(from, messages.size()));
+	}
+
+	private void addUnlessDuplicate(JdbcTemplate jdbc, String hub, List<NewMessage> messages) {
 		String insert = insertStatement();
 		List<Object[]> rows = messages.stream().map((message) -> values(hub, message)).toList();
 		String skipDuplicate = messages.stream().anyMatch((message) -> message.key() != null)
 				? skipDuplicateClause(jdbc) : "";
 		if (skipDuplicate != null) {
 			JdbcProcessStore.update(jdbc, insert + skipDuplicate, rows);
+			// The update counts of MySQL and MariaDB do not show which rows were skipped
+			this.keys.reportCollisions(jdbc, hub, messages);
 			return;
 		}
-		for (Object[] row : rows) {
+		for (int i = 0; i < rows.size(); i++) {
 			try {
-				jdbc.update(insert, row);
+				jdbc.update(insert, rows.get(i));
 			}
 			catch (DuplicateKeyException ex) {
-				// Skip the message, because one with the same idempotency key exists
-				// already
+				this.keys.reportCollision(jdbc, hub, messages.get(i));
 			}
 		}
 	}

@@ -14,15 +14,24 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
+
 import javax.sql.DataSource;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowCallbackHandler;
+
+import io.processhub.logging.ErrorText;
 import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
+import io.processhub.store.KeyedMessages;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
@@ -30,8 +39,8 @@ import io.processhub.store.StateSave;
 /**
  * Writes a batch of states or messages to PostgreSQL with a single statement. This class
  * covers the usual case only. {@link StateRows} and {@link MessageRows} handle very large
- * batches, transactions of the application, and rows that do not have the expected epoch
- * and revision.
+ * batches, replacements, transactions of the application, and rows that do not have the
+ * expected epoch and revision.
  * <p>
  * The joins use {@code = ANY}, which rules out hash and merge joins, and the other
  * conditions are expressions that no index covers. Whatever the table statistics say, the
@@ -39,6 +48,8 @@ import io.processhub.store.StateSave;
  * in the order of the array.
  */
 final class PostgresqlBatches {
+
+	private static final Log logger = LogFactory.getLog(PostgresqlBatches.class);
 
 	/**
 	 * The maximum size of a batch in bytes, because the driver and the server each copy
@@ -97,6 +108,10 @@ final class PostgresqlBatches {
 
 	private final Clock clock;
 
+	private final JdbcTemplate jdbc;
+
+	private final MessageKeys keys;
+
 	private final MessageQueues queues;
 
 	private final PostgresqlStatement save;
@@ -109,15 +124,17 @@ final class PostgresqlBatches {
 
 	private final PostgresqlStatement remove;
 
-	PostgresqlBatches(DataSource dataSource, ReadCommittedTransactions transaction, String prefix,
+	PostgresqlBatches(DataSource dataSource, ReadCommittedTransactions transaction, String prefix, MessageKeys keys,
 			AcknowledgedSaves acknowledged, Clock clock) {
 		this.transaction = transaction;
 		this.acknowledged = acknowledged;
 		this.clock = clock;
-		this.queues = new MessageQueues(new StoreTemplate(dataSource), prefix + "MESSAGE");
+		this.jdbc = new StoreTemplate(dataSource);
+		this.keys = keys;
+		this.queues = new MessageQueues(this.jdbc, prefix + "MESSAGE");
 		this.save = new PostgresqlStatement(dataSource, transaction.locks(), sql(SAVE, prefix, ""));
-		String send = "CANCELLED AS (%s), ADDED AS (%s) SELECT ID FROM SAVED".formatted(sql(CANCEL, prefix, IF_SAVED),
-				sql(ADD, prefix, IF_SAVED + AFTER_DELETE));
+		String send = "CANCELLED AS (%s), ADDED AS (%s RETURNING 1) SELECT ID, (SELECT COUNT(*) FROM ADDED) FROM SAVED"
+			.formatted(sql(CANCEL, prefix, IF_SAVED), sql(ADD, prefix, IF_SAVED + AFTER_DELETE));
 		this.saveWithMessages = new PostgresqlStatement(dataSource, transaction.locks(),
 				"WITH SAVED AS (%s), %s, %s".formatted(sql(SAVE, prefix, ""), sql(REMOVE, prefix, IF_SAVED), send));
 		this.complete = new PostgresqlStatement(dataSource, transaction.locks(),
@@ -166,6 +183,9 @@ final class PostgresqlBatches {
 			ids.add(commit.save().id());
 			size += length(commit.save().state().state()) + length(commit.save().state().calls());
 			for (StateCommit.Change change : commit.changes()) {
+				if (this.keys.isReplacement(change.change())) {
+					return false;
+				}
 				size += (change.change() instanceof NewMessage message) ? message.body().length : 0;
 			}
 		}
@@ -192,11 +212,12 @@ final class PostgresqlBatches {
 			.binaries(saves, (save) -> save.state().calls())
 			.value(hub);
 		boolean withMessages = commits.stream().anyMatch((commit) -> !commit.changes().isEmpty());
+		List<Owned<NewMessage>> sent = changes(commits, NewMessage.class);
 		if (withMessages) {
 			bindHandled(parameters, changes(commits, HandledMessage.class));
-			bindSent(parameters, hub, changes(commits, NewMessage.class));
+			bindSent(parameters, hub, sent);
 		}
-		return commit(hub, withMessages ? this.saveWithMessages : this.save, parameters, commits.size(), reader);
+		return commit(hub, withMessages ? this.saveWithMessages : this.save, parameters, commits.size(), sent, reader);
 	}
 
 	/**
@@ -223,7 +244,7 @@ final class PostgresqlBatches {
 		}
 		ArrayParameters parameters = bindHandled(new ArrayParameters(), handled).value(hub).value(hub);
 		Set<String> completed = commit(hub, this.complete, bindSent(parameters, hub, outcomes), messages.size(),
-				reader);
+				outcomes, reader);
 		return handled.stream().map((each) -> completed.contains(each.owner())).toList();
 	}
 
@@ -232,14 +253,40 @@ final class PostgresqlBatches {
 	 * @return the owners whose changes were applied
 	 */
 	private Set<String> commit(String hub, PostgresqlStatement statement, ArrayParameters parameters, int owners,
-			CommitReader reader) {
+			List<Owned<NewMessage>> sent, CommitReader reader) {
 		Set<String> applied = new HashSet<>();
+		AtomicInteger inserted = new AtomicInteger();
+		RowCallbackHandler collector = (row) -> {
+			applied.add(row.getString(1));
+			inserted.set(sent.isEmpty() ? 0 : row.getInt(2));
+		};
 		this.queues.readInCommit(hub, reader, (read) -> {
-			this.transaction
-				.executeSingle(() -> statement.query(parameters, (row) -> applied.add(row.getString(1)), read));
+			this.transaction.executeSingle(() -> statement.query(parameters, collector, read));
 			return applied.size() == owners;
 		});
+		List<NewMessage> committed = sent.stream()
+			.filter((each) -> applied.contains(each.owner()))
+			.map(Owned::change)
+			.toList();
+		if (inserted.get() < committed.size() && committed.stream().anyMatch(KeyedMessages::hasApplicationKey)) {
+			reportCollisions(hub, committed);
+		}
 		return applied;
+	}
+
+	private void reportCollisions(String hub, List<NewMessage> committed) {
+		try {
+			new IndexedAccess(this.transaction).read(() -> {
+				this.keys.reportCollisions(this.jdbc, hub, committed);
+				return true;
+			});
+		}
+		catch (RuntimeException ex) {
+			// The commit has succeeded, and must not be reported as failed
+			logger.warn(
+					"Hub '%s' has ignored a durable message because of its key, and could not compare it with the stored one: %s"
+						.formatted(hub, ErrorText.rootMessage(ex)));
+		}
 	}
 
 	/**
@@ -269,7 +316,9 @@ final class PostgresqlBatches {
 	 * Insert messages in the current transaction.
 	 */
 	void add(String hub, List<NewMessage> messages) {
-		this.add.execute(bindNew(new ArrayParameters(), hub, Owned.byNoProcess(messages)));
+		if (this.add.execute(bindNew(new ArrayParameters(), hub, Owned.byNoProcess(messages))) < messages.size()) {
+			this.keys.reportCollisions(this.jdbc, hub, messages);
+		}
 	}
 
 	void remove(List<HandledMessage> messages) {

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -62,9 +63,10 @@ final class PostgresqlStatement {
 
 	/**
 	 * Execute a statement that returns no rows.
+	 * @return the update count
 	 */
-	void execute(ArrayParameters parameters) {
-		query(parameters, null);
+	int execute(ArrayParameters parameters) {
+		return query(parameters, null, null);
 	}
 
 	void query(ArrayParameters parameters, @Nullable RowCallbackHandler handler) {
@@ -74,8 +76,9 @@ final class PostgresqlStatement {
 	/**
 	 * Execute the statement, and then a query that sees its changes. In auto-commit mode,
 	 * both share a round trip.
+	 * @return the update count of the statement, or -1 if it returns rows
 	 */
-	void query(ArrayParameters parameters, @Nullable RowCallbackHandler handler, @Nullable Query next) {
+	int query(ArrayParameters parameters, @Nullable RowCallbackHandler handler, @Nullable Query next) {
 		Connection connection = DataSourceUtils.getConnection(this.dataSource);
 		try {
 			String settings = settings(connection) + this.compression.setting(connection, parameters);
@@ -85,6 +88,7 @@ final class PostgresqlStatement {
 			if (separate) {
 				this.jdbc.execute(settings);
 			}
+			int count;
 			Query appended = separate ? null : next;
 			try (PreparedStatement statement = connection.prepareStatement((separate ? "" : settings + "; ") + this.sql
 					+ ((appended != null) ? "; " + appended.statement().sql : ""))) {
@@ -93,6 +97,7 @@ final class PostgresqlStatement {
 				if ((separate || statement.getMoreResults()) && handler != null) {
 					process(statement.getResultSet(), handler);
 				}
+				count = statement.getUpdateCount();
 				if (appended != null && statement.getMoreResults()) {
 					process(statement.getResultSet(), appended.handler());
 				}
@@ -100,6 +105,7 @@ final class PostgresqlStatement {
 			if (separate && next != null) {
 				next.execute();
 			}
+			return count;
 		}
 		catch (SQLException ex) {
 			throw this.jdbc.translateException("Batch", this.sql, ex);

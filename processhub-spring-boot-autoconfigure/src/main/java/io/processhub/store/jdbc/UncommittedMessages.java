@@ -60,12 +60,14 @@ final class UncommittedMessages implements TransactionSynchronization {
 
 	/**
 	 * Insert a message, unless one with its key exists.
+	 * @return whether the message was inserted
 	 */
-	void insert(String hub, NewMessage message) {
+	boolean insert(String hub, NewMessage message) {
 		Long id = this.rows.insert(this.jdbc, hub, message);
 		if (id != null) {
 			this.inserted.add(new Row(hub, id));
 		}
+		return id != null;
 	}
 
 	@Override

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -41,6 +42,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import io.processhub.store.EntryRefusedException;
 import io.processhub.store.HandledMessage;
+import io.processhub.store.KeyedMessages;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.QueueRead;
@@ -77,7 +79,8 @@ class DatabaseServerTests {
 			jdbc.execute("TRUNCATE PROCESSHUB_MESSAGE");
 			jdbc.execute("VACUUM ANALYZE PROCESSHUB_MESSAGE");
 			MessageQueues queues = new MessageQueues(jdbc, "PROCESSHUB_MESSAGE");
-			MessageRows rows = new MessageRows("PROCESSHUB_MESSAGE", new StateRows("", Clock.systemUTC()));
+			MessageRows rows = new MessageRows("PROCESSHUB_MESSAGE", new StateRows("", Clock.systemUTC()),
+					new MessageKeys("PROCESSHUB_MESSAGE", new KeyedMessages(Clock.systemUTC())));
 			LongSupplier rowsRead = () -> jdbc.queryForObject(
 					"SELECT SUM(PG_STAT_GET_XACT_TUPLES_RETURNED(OID)) FROM PG_CLASS WHERE RELNAME LIKE 'processhub_message%'",
 					Long.class);
