@@ -72,6 +72,31 @@ class LostRunTests extends AbstractTaskQueueTests {
 	}
 
 	@Test
+	void runIsNotCountedIfItsNodeIsKilledDuringAShutdown() {
+		submit(join("m1"), "a", 1);
+		this.cluster.kill(owner());
+		Member second = join("m2");
+		advance(2);
+		second.engine.stop(SECOND);
+		advance(1);
+		assertThat(running()).hasSize(1);
+		this.cluster.kill(second);
+		assertThat(messages(MessageStatus.WAITING)).singleElement().extracting(MessageInfo::error).isNull();
+	}
+
+	@Test
+	void tasksThatWaitForTheirTurnLeaveTheirPlacesToOthers() {
+		submit(join("m"), "a", 2 * CONCURRENCY);
+		for (int i = 0; i < 2; i++) {
+			this.cluster.kill(owner());
+			join("m" + i);
+			advance(2);
+		}
+		assertThat(running()).extracting(Run::task)
+			.containsExactlyInAnyOrder("a/0", "a/6", "a/7", "a/8", "a/9", "a/10");
+	}
+
+	@Test
 	void startOfANewTaskIsNotRecorded() {
 		submit(join("m1"), "a", 1);
 		assertThat(running()).hasSize(1);

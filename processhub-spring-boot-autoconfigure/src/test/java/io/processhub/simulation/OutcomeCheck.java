@@ -132,7 +132,10 @@ final class OutcomeCheck {
 					runs.stream().filter((run) -> applied.contains(run.number())).toList(),
 					journal.deliveries().stream().filter((each) -> each.step() == step.number()).toList());
 			this.cluster.ledger().coverage().count(Coverage.Check.OUTCOMES, !isExempt(step));
-			if (!isExempt(step)) {
+			if (!isExempt(step) && this.cluster.store().hasFailedAfterLostRuns(this.keys.get(step))) {
+				history.checkLostRuns(living);
+			}
+			else if (!isExempt(step)) {
 				history.check(living);
 				history.checkTimelyReply(this.cluster.store().repliedAt(this.keys.get(step)));
 				history.checkDeadLetter(living, this.deadLetters.contains(step));
@@ -187,6 +190,13 @@ final class OutcomeCheck {
 				.filter((each) -> each.outcome().equals(Requester.Delivery.UNKNOWN))
 				.forEach((each) -> require(each.millis() >= due - CLOCK_DIFFERENCE_MILLIS,
 						() -> "timed out early: " + this));
+		}
+
+		void checkLostRuns(boolean living) {
+			require(this.runs.stream().filter(StepExecution::mayBeLost).count() >= 2,
+					() -> "failed without lost runs: " + this);
+			require(outcomes().equals(List.of(Requester.Delivery.UNKNOWN)) || (!living && outcomes().isEmpty()),
+					() -> "expected one unknown outcome: " + this);
 		}
 
 		void checkTimelyReply(long repliedAt) {

@@ -440,7 +440,7 @@ enum PlantedBug {
 	},
 
 	/**
-	 * A queue moves without waiting for its running tasks, and without interrupting them.
+	 * A queue stops counting an attempt that is still running.
 	 */
 	ABANDON_RUNNING_TASKS("D12") {
 		@Override

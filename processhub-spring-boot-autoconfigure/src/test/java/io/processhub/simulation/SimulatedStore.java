@@ -6,6 +6,7 @@
 package io.processhub.simulation;
 
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +25,7 @@ import org.springframework.util.ReflectionUtils;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
+import io.processhub.engine.messages.LostRunsException;
 import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.MessageChange;
@@ -76,6 +78,8 @@ class SimulatedStore extends InMemoryProcessStore {
 	 * When the replies with a key were stored.
 	 */
 	private final Map<String, Long> repliedAt = new HashMap<>();
+
+	private final List<String> lostRunFailures = new ArrayList<>();
 
 	private final double failures;
 
@@ -259,9 +263,17 @@ class SimulatedStore extends InMemoryProcessStore {
 	}
 
 	private void onStored(@Nullable MessageChange change) {
+		String body = (change instanceof NewMessage message) ? new String(message.body(), StandardCharsets.UTF_8) : "";
+		if (body.contains(LostRunsException.class.getName())) {
+			this.lostRunFailures.add(body);
+		}
 		if (change instanceof NewMessage message && message.key() != null && message.name().endsWith("(reply)")) {
 			this.repliedAt.putIfAbsent(message.key(), this.world.millis());
 		}
+	}
+
+	boolean hasFailedAfterLostRuns(@Nullable String requestId) {
+		return requestId != null && this.lostRunFailures.stream().anyMatch((body) -> body.contains(requestId));
 	}
 
 	/**

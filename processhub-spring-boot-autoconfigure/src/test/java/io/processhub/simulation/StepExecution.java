@@ -93,6 +93,11 @@ final class StepExecution {
 		return this.outcome;
 	}
 
+	boolean mayBeLost() {
+		return !this.member.isAlive() || this.member.cluster().dividedSince(this.step.madeAt())
+				|| this.member.wasSeparatedSince(this.step.madeAt());
+	}
+
 	boolean hasReplied() {
 		return this.outcome != null && !this.result.isCompletedExceptionally();
 	}

@@ -74,6 +74,19 @@ class WorkflowFormatTests {
 	}
 
 	@Test
+	void resumedRequestWithTooManyLostRunsHasAnUnknownOutcome() {
+		execute("workflows-lost-runs.sql");
+		application(this.url).run((context) -> {
+			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+			assertThat(hub.tasks("Jobs.Job").isPaused().join()).isTrue();
+			hub.tasks("Jobs.Job").resume().join();
+			await().atMost(Duration.ofMinutes(1))
+				.untilAsserted(() -> assertThat(hub.<List<String>>call("stored-1", new Read()).join())
+					.containsExactly("ask", "unknown c"));
+		});
+	}
+
+	@Test
 	void fanOutContinues() {
 		execute("workflows-fan-out.sql");
 		assertWorkflowContinues("unknown e");

@@ -6,7 +6,8 @@
 package io.processhub.engine.messages;
 
 /**
- * The permanent failure of a task whose node has failed each time that the task ran.
+ * The permanent failure of a task whose node has failed each time that the task ran. The
+ * class name is part of the persistence format.
  */
 @SuppressWarnings("serial")
 public final class LostRunsException extends RuntimeException {

@@ -46,6 +46,10 @@ final class LocalAttempt {
 		this.record = owner.lostRuns.select(owner.type, message);
 	}
 
+	boolean hasBegun() {
+		return this.execution != null;
+	}
+
 	boolean isRecorded() {
 		return this.record != null;
 	}
@@ -61,7 +65,7 @@ final class LocalAttempt {
 		this.owner.environment.results()
 			.record(this.message, this.result.whenComplete((value, failure) -> this.owner.locked(ended)))
 			.thenCompose((stored) -> (stored || run == null) ? CompletableFuture.completedStage(stored)
-					: run.revert().thenApply((reverted) -> false))
+					: run.revert().thenApplyAsync((reverted) -> false, this.owner.environment.context().background()))
 			.whenComplete((stored, failure) -> this.finished.complete(failure == null && stored));
 		if (run == null) {
 			execute();
@@ -101,7 +105,11 @@ final class LocalAttempt {
 		if (this.execution != null) {
 			this.execution.interrupt();
 		}
-		else if (this.record != null) {
+		cancelRecord();
+	}
+
+	void cancelRecord() {
+		if (this.record != null) {
 			this.record.cancel();
 		}
 	}

@@ -64,8 +64,9 @@ final class LostRuns {
 			return null;
 		}
 		Duration age = Duration.ofNanos(this.environment.context().now() - this.crashedAt);
-		boolean selected = age.compareTo(WINDOW.plus(type.interval())) < 0 && this.recordedByQueue
-			.merge(task.processId(), 1, Integer::sum) <= type.concurrency() + TaskWorker.MAX_UNRECORDED;
+		boolean selected = this.gate.takeRefusal(task.id())
+				|| (age.compareTo(WINDOW.plus(type.interval())) < 0 && this.recordedByQueue.merge(task.processId(), 1,
+						Integer::sum) <= type.concurrency() + TaskWorker.MAX_UNRECORDED);
 		return selected ? new RecordedRun(this.environment.messages().table(), this.gate, type, task) : null;
 	}
 

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -46,9 +45,15 @@ final class RecordedRun {
 	private final CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
 
 	/**
-	 * The message as it was before the start was recorded.
+	 * The message as it was before the start was recorded, or {@code null} if there is no
+	 * record to remove.
 	 */
-	private volatile @Nullable MessageInfo original;
+	private @Nullable MessageInfo original;
+
+	/**
+	 * The last write, or the wait of a run that the gate has refused.
+	 */
+	private CompletionStage<?> pending = CompletableFuture.completedStage(null);
 
 	private final MessageTable table;
 
@@ -67,12 +72,12 @@ final class RecordedRun {
 	}
 
 	/**
-	 * Wait for the turn of the task, and record its start.
+	 * Record the start, unless the task is gone or must wait for its turn.
 	 * @param finished completes when the result of the run has been stored
 	 * @return a stage of whether the task may begin, which fails with a
 	 * {@link LostRunsException} if the task has lost too many runs
 	 */
-	CompletionStage<Boolean> begin(CompletionStage<?> finished) {
+	CompletionStage<Boolean> begin(CompletableFuture<Boolean> finished) {
 		return read().thenCompose((found) -> (!found.isEmpty() && found.get(0).id() == this.task.id())
 				? begin(found.get(0), finished) : CompletableFuture.completedStage(false));
 	}
@@ -83,7 +88,10 @@ final class RecordedRun {
 			.exceptionallyCompose((failure) -> this.table.retry(failure, this::read));
 	}
 
-	private CompletionStage<Boolean> begin(MessageInfo message, CompletionStage<?> finished) {
+	private synchronized CompletionStage<Boolean> begin(MessageInfo message, CompletableFuture<Boolean> finished) {
+		if (this.cancelled.isDone()) {
+			return CompletableFuture.completedStage(false);
+		}
 		String error = Objects.requireNonNullElse(message.error(), "");
 		Matcher record = RECORD.matcher(error);
 		int lost = record.matches() ? Integer.parseInt(record.group(1)) : 0;
@@ -92,32 +100,39 @@ final class RecordedRun {
 		}
 		String count = PREFIX + (lost + 1);
 		String rest = (lost > 0) ? record.group(2) : (error.isEmpty() ? "" : "; last error: " + error);
-		CompletionStage<Boolean> turn = (lost == 0) ? CompletableFuture.completedStage(true)
-				: this.gate.enter(lost + 1 == this.limit, finished);
-		return this.cancelled.applyToEither(turn, Function.identity()).thenCompose((admitted) -> {
-			if (!admitted) {
-				return CompletableFuture.completedStage(false);
-			}
-			this.original = message;
-			return this.table.changeWithRetries((store, hub) -> MessageTable.writeError(count + rest, count,
-					(text) -> this.table.workflows().replaceError(hub, this.task.id(), text)));
-		});
+		CompletableFuture<?> nextTurn = (lost > 0) ? this.gate.tryEnter(message.id(), lost + 1 == this.limit, finished)
+				: null;
+		if (nextTurn != null) {
+			this.pending = CompletableFuture.anyOf(nextTurn, this.cancelled);
+			return CompletableFuture.completedStage(false);
+		}
+		CompletionStage<Boolean> written = this.table.changeWithRetries((store, hub) -> MessageTable
+			.writeError(count + rest, count, (text) -> this.table.workflows().replaceError(hub, message.id(), text)));
+		this.original = message;
+		this.pending = written;
+		return written;
 	}
 
 	/**
-	 * Stop waiting for the turn of the task.
+	 * Do not count this run, even if the node ends before the task does.
 	 */
 	void cancel() {
-		this.cancelled.complete(false);
+		this.cancelled.complete(true);
+		revert();
 	}
 
 	/**
-	 * Remove the record of a run that has ended without a result but was not lost.
+	 * Remove the record of a run that has no result but was not lost.
+	 * @return a stage that completes when the task may return to its queue
 	 */
-	CompletionStage<Boolean> revert() {
+	synchronized CompletionStage<?> revert() {
 		MessageInfo before = this.original;
-		return (before == null) ? CompletableFuture.completedStage(true) : this.table.changeWithRetries(
-				(store, hub) -> this.table.workflows().replaceError(hub, this.task.id(), before.error()));
+		if (before != null) {
+			this.original = null;
+			this.pending = this.pending.thenCompose((written) -> this.table.changeWithRetries(
+					(store, hub) -> this.table.workflows().replaceError(hub, before.id(), before.error())));
+		}
+		return this.pending;
 	}
 
 }

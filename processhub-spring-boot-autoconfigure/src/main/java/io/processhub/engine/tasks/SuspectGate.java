@@ -6,16 +6,15 @@
 package io.processhub.engine.tasks;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.TimeLimit;
 
 /**
  * Admits the tasks of this node that have already lost a run, one at a time, so that the
@@ -29,11 +28,14 @@ final class SuspectGate {
 	 */
 	private static final Duration HEAD_START = Duration.ofSeconds(10);
 
-	private final Deque<Entry> waiting = new ArrayDeque<>();
+	/**
+	 * The ids of the tasks that have been refused and have not returned.
+	 */
+	private final Set<Long> refused = new HashSet<>();
 
-	private final Set<Entry> running = new HashSet<>();
+	private final Set<CompletableFuture<?>> running = new LinkedHashSet<>();
 
-	private @Nullable Entry blocking;
+	private CompletableFuture<?> open = CompletableFuture.completedFuture(null);
 
 	private final HubContext context;
 
@@ -42,48 +44,31 @@ final class SuspectGate {
 	}
 
 	/**
-	 * Wait for the turn of a run.
+	 * Admit a run if it is its turn.
 	 * @param exclusive whether the run must not overlap with that of any other suspect
-	 * @param finished completes when the result of the run is stored, or the run is
-	 * cancelled
+	 * @param finished completes when the result of the run is stored
+	 * @return {@code null} if the run may begin, or else a future that completes when the
+	 * task should try again
 	 */
-	CompletableFuture<Boolean> enter(boolean exclusive, CompletionStage<?> finished) {
-		Entry entry = new Entry(exclusive, new CompletableFuture<>());
-		synchronized (this) {
-			this.waiting.add(entry);
-			admitNext();
+	synchronized @Nullable CompletableFuture<?> tryEnter(long id, boolean exclusive,
+			CompletableFuture<Boolean> finished) {
+		this.running.removeIf(CompletableFuture::isDone);
+		boolean closed = !this.open.isDone();
+		if (closed || (exclusive && !this.running.isEmpty())) {
+			this.refused.add(id);
+			return closed ? this.open : this.running.iterator().next();
 		}
-		finished.whenComplete((result, failure) -> leave(entry));
-		return entry.admitted();
+		this.running.add(finished);
+		this.open = exclusive ? finished
+				: TimeLimit.withTimeout(this.context, finished, HEAD_START, () -> true).toCompletableFuture();
+		return null;
 	}
 
-	private synchronized void leave(Entry entry) {
-		this.waiting.remove(entry);
-		this.running.remove(entry);
-		unblock(entry);
-	}
-
-	private synchronized void unblock(Entry entry) {
-		if (this.blocking == entry) {
-			this.blocking = null;
-		}
-		admitNext();
-	}
-
-	private void admitNext() {
-		Entry next = this.waiting.peek();
-		if (next == null || this.blocking != null || (next.exclusive() && !this.running.isEmpty())) {
-			return;
-		}
-		this.running.add(this.waiting.remove());
-		this.blocking = next;
-		if (!next.exclusive()) {
-			this.context.later(HEAD_START, () -> unblock(next));
-		}
-		next.admitted().completeAsync(() -> true, this.context.background());
-	}
-
-	private record Entry(boolean exclusive, CompletableFuture<Boolean> admitted) {
+	/**
+	 * Return whether a task has been refused, and forget the refusal.
+	 */
+	synchronized boolean takeRefusal(long id) {
+		return this.refused.remove(id);
 	}
 
 }

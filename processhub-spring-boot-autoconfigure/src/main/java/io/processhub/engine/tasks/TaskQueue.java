@@ -224,8 +224,9 @@ final class TaskQueue {
 			return null;
 		}
 		boolean fitsHere = this.owner.hasCapacityFor(this, here == 0);
-		RemoteWorker other = ((fitsHere && here == 0) || this.local.areTasksShort(this.id)) ? null
-				: this.remote.leastBusy(fitsHere ? here : Integer.MAX_VALUE);
+		boolean brief = this.local.areTasksShort(this.id);
+		boolean staysHere = fitsHere ? (here == 0 || brief) : (brief && !this.local.isStalled());
+		RemoteWorker other = staysHere ? null : this.remote.leastBusy(fitsHere ? here : Integer.MAX_VALUE);
 		if (other != null) {
 			return other.isReady() ? other::grant : null;
 		}

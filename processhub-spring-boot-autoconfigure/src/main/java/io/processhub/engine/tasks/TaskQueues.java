@@ -138,6 +138,7 @@ final class TaskQueues {
 	 */
 	synchronized CompletableFuture<Void> drain(Duration timeout) {
 		List<LocalAttempt> attempts = this.worker.attempts();
+		attempts.forEach(LocalAttempt::cancelRecord);
 		Cancellable timer = this.environment.context()
 			.later(timeout, () -> locked(() -> attempts.forEach(LocalAttempt::interrupt)));
 		return CompletableFuture.allOf(attempts.stream().map((each) -> each.finished).toArray(CompletableFuture[]::new))

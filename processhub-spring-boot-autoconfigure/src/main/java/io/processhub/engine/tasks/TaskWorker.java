@@ -36,6 +36,8 @@ final class TaskWorker {
 	 */
 	private static final long LONG_TASK_NANOS = Duration.ofMillis(50).toNanos();
 
+	private static final long STALL_NANOS = Duration.ofSeconds(1).toNanos();
+
 	private static final int MAX_SESSIONS = 10_000;
 
 	private final Map<String, Attempts> byQueue = new HashMap<>();
@@ -60,6 +62,8 @@ final class TaskWorker {
 	 * The moving average of the duration of attempts, or -1 until one has ended.
 	 */
 	private long averageNanos = -1;
+
+	private long lastEndAt;
 
 	private final TaskQueues owner;
 
@@ -108,6 +112,14 @@ final class TaskWorker {
 				&& (running.isEmpty() || this.context.now() - running.iterator().next().acceptedAt < LONG_TASK_NANOS);
 	}
 
+	/**
+	 * Return whether no attempt has ended recently, so that waiting for capacity may take
+	 * long.
+	 */
+	boolean isStalled() {
+		return this.context.now() - this.lastEndAt >= STALL_NANOS;
+	}
+
 	void start(String queue, StoredMessage task) {
 		Attempts attempts = this.byQueue.computeIfAbsent(queue, (key) -> new Attempts());
 		if (attempts.unfinished.containsKey(task.id())) {
@@ -132,8 +144,11 @@ final class TaskWorker {
 			onChange(queue, false);
 			this.owner.onCapacity();
 		}, () -> {
-			long duration = this.context.now() - attempt.acceptedAt;
-			this.averageNanos = (this.averageNanos < 0) ? duration : (3 * this.averageNanos + duration) / 4;
+			if (attempt.hasBegun()) {
+				this.lastEndAt = this.context.now();
+				long duration = this.lastEndAt - attempt.acceptedAt;
+				this.averageNanos = (this.averageNanos < 0) ? duration : (3 * this.averageNanos + duration) / 4;
+			}
 			attempts.running.remove(attempt);
 			if (this.starting > 0) {
 				// The runner does not know that the starting attempts have exhausted its
@@ -150,7 +165,7 @@ final class TaskWorker {
 	}
 
 	void interrupt(String queue) {
-		List.copyOf(of(queue).running).forEach(LocalAttempt::interrupt);
+		List.copyOf(of(queue).unfinished.values()).forEach(LocalAttempt::interrupt);
 	}
 
 	private void onChange(String queue, boolean requeued) {
