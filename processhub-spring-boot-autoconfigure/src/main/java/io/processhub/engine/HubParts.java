@@ -581,7 +581,7 @@ final class HubParts {
 
 	private void readMessages(List<String> ids) {
 		if (this.durable != null) {
-			this.durable.reader().read(ids, ids);
+			this.durable.reader().read(ids);
 		}
 	}
 

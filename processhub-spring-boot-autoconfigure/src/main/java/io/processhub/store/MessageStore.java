@@ -118,6 +118,20 @@ public interface MessageStore {
 	Slice<String> recipients(String hub, String after, int limit);
 
 	/**
+	 * Return the {@linkplain #recipients recipients} with the id of their first message.
+	 * The ids are unknown by default, and matter only to a store that implements
+	 * {@link WorkflowMessageStore#settledId}.
+	 * @param hub the hub id
+	 * @param after the process id to begin after, or an empty string for the first page
+	 * @param limit the maximum number of messages to examine
+	 * @return one entry for each process
+	 */
+	default Slice<QueueHead> heads(String hub, String after, int limit) {
+		Slice<String> ids = recipients(hub, after, limit);
+		return new Slice<>(ids.items().stream().map((id) -> new QueueHead(id, 0)).toList(), ids.more());
+	}
+
+	/**
 	 * Return whether both {@link #release} and {@link #recipients} are certain to find
 	 * nothing. Implement this method only if it is cheaper than those two.
 	 * @param hub the hub id

@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.processhub.SendOptions;
 import io.processhub.store.MessagePolicy;
+import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.QueueHead;
 import io.processhub.store.QueueRead;
 import io.processhub.store.WorkflowMessageStore;
 import io.processhub.store.jackson.JacksonStoreCodec;
@@ -25,6 +27,7 @@ import io.processhub.supervisor.handler.HandlerMethod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.BDDMockito.willReturn;
@@ -75,6 +78,23 @@ class TaskReadTests {
 		member.hub.repeatMessage(1);
 		this.cluster.run();
 		assertThat(this.handled).hasSize(41);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0", "1" })
+	void pollRewindsAQueueOnlyToTheTaskWhoseNotificationIsLost(int turn) {
+		Member member = this.cluster.join("m1");
+		this.cluster.join("m2");
+		member.hub.submit("b", SendOptions.durable().after(Duration.ofDays(1)));
+		member.hub.submit("a", SendOptions.durable().after(Duration.ofDays(1)));
+		startOfReadAfterFortyTasks(member);
+		this.cluster.advance(SECOND.multipliedBy(turn));
+		QueueHead head = new QueueHead(this.store.repeat("test", 2).orElseThrow(), 2);
+		willReturn(new Slice<>(List.of(head), false)).given(this.store).heads(any(), any(), anyInt());
+		this.queries.clear();
+		this.cluster.advance(SECOND);
+		assertThat(this.handled).hasSize(41);
+		assertThat(this.queries.get(0)).extracting(QueueRead::after).containsExactly(1L);
 	}
 
 	@Test

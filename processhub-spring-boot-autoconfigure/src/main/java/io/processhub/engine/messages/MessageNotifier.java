@@ -7,7 +7,6 @@ package io.processhub.engine.messages;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -36,6 +34,7 @@ import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
 import io.processhub.store.NewMessage;
+import io.processhub.store.QueueHead;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.Backoff;
 import io.processhub.wire.WireReader;
@@ -50,6 +49,12 @@ public final class MessageNotifier {
 
 	private static final Log logger = LogFactory.getLog(MessageNotifier.class);
 
+	/**
+	 * Stands for the id of a message that has just been sent and is not the outcome of a
+	 * request.
+	 */
+	private static final long JUST_SENT = Long.MAX_VALUE;
+
 	private static final int MAX_STARTING_PER_TYPE = 2000;
 
 	/**
@@ -58,10 +63,9 @@ public final class MessageNotifier {
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(10));
 
 	/**
-	 * The processes to notify, and whether each may have received the outcome of a
-	 * request, or a message with an old id.
+	 * The processes to notify, each with the lowest id that its messages may have.
 	 */
-	private final Map<String, Boolean> pending = new LinkedHashMap<>();
+	private final Map<String, Long> pending = new LinkedHashMap<>();
 
 	/**
 	 * For each type, the processes that are being started, and whether each has been
@@ -114,7 +118,7 @@ public final class MessageNotifier {
 	 * other messages of the same commit.
 	 */
 	public void notifyRecipients(String processId) {
-		enqueue(processId, true);
+		enqueue(processId, 0);
 	}
 
 	/**
@@ -123,13 +127,13 @@ public final class MessageNotifier {
 	 */
 	void onMessageSent(NewMessage message) {
 		if (this.commitReads.needsNotification(message)) {
-			enqueue(message.processId(), false);
+			enqueue(message.processId(), JUST_SENT);
 		}
 	}
 
 	void onOutcomeSent(NewMessage outcome) {
 		if (this.commitReads.needsNotification(outcome)) {
-			enqueue(outcome.processId(), true);
+			enqueue(outcome.processId(), 0);
 		}
 	}
 
@@ -137,11 +141,11 @@ public final class MessageNotifier {
 		return this.commitReads;
 	}
 
-	private void enqueue(String processId, boolean mayBeOutcome) {
+	private void enqueue(String processId, long firstId) {
 		boolean first;
 		synchronized (this.pending) {
 			first = this.pending.isEmpty();
-			this.pending.merge(processId, mayBeOutcome, Boolean::logicalOr);
+			this.pending.merge(processId, firstId, Math::min);
 		}
 		if (first) {
 			this.context.background().execute(this::notifyPending);
@@ -149,12 +153,12 @@ public final class MessageNotifier {
 	}
 
 	private void notifyPending() {
-		Map<String, Boolean> taken;
+		List<QueueHead> taken = new ArrayList<>();
 		synchronized (this.pending) {
-			taken = new LinkedHashMap<>(this.pending);
+			this.pending.forEach((id, firstId) -> taken.add(new QueueHead(id, firstId)));
 			this.pending.clear();
 		}
-		notifyRecipients(taken.keySet(), (id) -> taken.getOrDefault(id, true));
+		notifyRecipients(taken);
 	}
 
 	/**
@@ -162,42 +166,41 @@ public final class MessageNotifier {
 	 * processes that are not running.
 	 * @return a stage that completes when those starts have ended
 	 */
-	CompletionStage<Void> notifyRecipients(List<String> processIds) {
-		return notifyRecipients(processIds, (id) -> true);
-	}
-
-	private CompletionStage<Void> notifyRecipients(Collection<String> processIds, Predicate<String> mayHaveOutcome) {
-		Map<String, List<String>> byNode = new LinkedHashMap<>();
+	CompletionStage<Void> notifyRecipients(List<QueueHead> recipients) {
+		Map<String, List<QueueHead>> byNode = new LinkedHashMap<>();
 		List<CompletableFuture<?>> starts = new ArrayList<>();
-		for (String id : processIds) {
+		for (QueueHead recipient : recipients) {
+			String id = recipient.processId();
 			ProcessRecord record = this.registry.get(id);
 			if (id.equals(WorkflowMessages.HELD)) {
 				this.messages.forwardHeld();
 			}
 			else if (record != null && record.state() != ProcessState.FAILED) {
-				byNode.computeIfAbsent(record.node(), (node) -> new ArrayList<>()).add(id);
+				byNode.computeIfAbsent(record.node(), (node) -> new ArrayList<>()).add(recipient);
 			}
 			else {
-				starts.add(start(id, mayHaveOutcome.test(id)).toCompletableFuture());
+				starts.add(start(id, recipient.firstId() != JUST_SENT).toCompletableFuture());
 			}
 		}
-		byNode.forEach((node, ids) -> notifyNode(node, ids, mayHaveOutcome));
+		byNode.forEach(this::notifyNode);
 		return CompletableFuture.allOf(starts.toArray(CompletableFuture[]::new));
 	}
 
-	private void notifyNode(String node, List<String> ids, Predicate<String> mayHaveOldId) {
-		List<String> withOldIds = ids.stream()
-			.filter((id) -> TaskType.nameOf(id) != null && mayHaveOldId.test(id))
+	private void notifyNode(String node, List<QueueHead> recipients) {
+		List<String> ids = recipients.stream().map(QueueHead::processId).toList();
+		List<QueueHead> oldTasks = recipients.stream()
+			.filter((each) -> each.firstId() != JUST_SENT && TaskType.nameOf(each.processId()) != null)
 			.toList();
 		Cluster cluster = this.nodes.cluster();
 		String member = cluster.member(node);
 		if (node.equals(this.context.node().id())) {
-			this.reader.read(ids, withOldIds);
+			read(ids, oldTasks);
 		}
 		else if (member != null) {
 			this.requests.sendOneWay(member, MessageKind.NOTICE, 32 * ids.size(),
 					(writer) -> writer.writeAll(ids, WireWriter::writeString)
-						.writeAll(withOldIds, WireWriter::writeString));
+						.writeAll(oldTasks,
+								(out, head) -> out.writeString(head.processId()).writeLong(head.firstId())));
 		}
 	}
 
@@ -206,7 +209,13 @@ public final class MessageNotifier {
 	 */
 	public void onNotice(WireReader body) {
 		List<String> ids = body.readAll(WireReader::readString);
-		this.reader.read(ids, (body.remaining() > 0) ? body.readAll(WireReader::readString) : ids);
+		read(ids, (body.remaining() > 0) ? body.readAll((in) -> new QueueHead(in.readString(), in.readLong()))
+				: ids.stream().map((id) -> new QueueHead(id, 0)).toList());
+	}
+
+	private void read(List<String> ids, List<QueueHead> oldTasks) {
+		oldTasks.forEach(this.messages.taskReader().floors()::lower);
+		this.reader.read(ids);
 	}
 
 	private CompletionStage<?> start(String id, boolean mayHaveOutcome) {
@@ -231,7 +240,7 @@ public final class MessageNotifier {
 				}
 				boolean again = Boolean.TRUE.equals(starting.remove(id));
 				if (record != null) {
-					notifyNode(record.node(), List.of(id), (any) -> true);
+					notifyNode(record.node(), List.of(new QueueHead(id, 0)));
 				}
 				else if (again) {
 					notifyRecipients(id);

@@ -18,6 +18,7 @@ import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Nodes;
 import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.QueueHead;
 
 /**
  * Polls the store for durable messages that no notification covers: delayed messages that
@@ -125,7 +126,7 @@ public final class MessagePoller {
 			.thenAccept((due) -> {
 				// Do not wait for the starts, because the sweep repeats those that the
 				// notifier has no room for
-				this.notifier.notifyRecipients(due.items());
+				this.notifier.notifyRecipients(due.items().stream().map((id) -> new QueueHead(id, 0)).toList());
 				if (due.more() && hasTurn()) {
 					this.releaseTask.trigger();
 				}
@@ -133,13 +134,12 @@ public final class MessagePoller {
 	}
 
 	private CompletionStage<Void> sweep(int pages) {
-		return this.table.query((store, hub) -> store.recipients(hub, this.sweepCursor, PAGE))
-			.thenCompose((waiting) -> {
-				this.quiet = waiting.items().isEmpty();
-				this.sweepCursor = waiting.more() ? waiting.items().get(waiting.items().size() - 1) : "";
-				return notifyRecipients(waiting).thenCompose((given) -> (waiting.more() && pages > 1) ? sweep(pages - 1)
-						: CompletableFuture.completedStage(null));
-			});
+		return this.table.query((store, hub) -> store.heads(hub, this.sweepCursor, PAGE)).thenCompose((waiting) -> {
+			this.quiet = waiting.items().isEmpty();
+			this.sweepCursor = waiting.more() ? waiting.items().get(waiting.items().size() - 1).processId() : "";
+			return notifyRecipients(waiting).thenCompose((given) -> (waiting.more() && pages > 1) ? sweep(pages - 1)
+					: CompletableFuture.completedStage(null));
+		});
 	}
 
 	/**
@@ -148,7 +148,7 @@ public final class MessagePoller {
 	 * they do not pile up. The wait is limited to {@link #TURN_MILLIS}, because a start
 	 * may hang.
 	 */
-	private CompletionStage<Void> notifyRecipients(Slice<String> processes) {
+	private CompletionStage<Void> notifyRecipients(Slice<QueueHead> processes) {
 		CompletionStage<Void> started = this.notifier.notifyRecipients(processes.items());
 		return processes.more()
 				? TimeLimit.withTimeout(this.context, started, Duration.ofMillis(TURN_MILLIS), () -> null)

@@ -126,10 +126,8 @@ public final class MessageReader {
 	/**
 	 * Schedule a read for each of the given processes that runs on this node.
 	 * @param processIds the processes that have waiting messages
-	 * @param withOldIds those whose messages may not have been sent just now
 	 */
-	public void read(Collection<String> processIds, Collection<String> withOldIds) {
-		this.messages.taskReader().floors().reset(withOldIds);
+	public void read(Collection<String> processIds) {
 		List<String> others = processIds.stream().filter(this.notifyTaskQueue.negate()).toList();
 		List<Batch> busy = new ArrayList<>();
 		synchronized (this) {
@@ -242,7 +240,7 @@ public final class MessageReader {
 				next.add(batch);
 			}
 			else if (this.paused.add(id) && this.paused.size() == 1) {
-				this.context.retryLater(BACKOFF, () -> read(takePaused(), List.of()));
+				this.context.retryLater(BACKOFF, () -> read(takePaused()));
 			}
 		}
 		if (!waiting.isEmpty()) {

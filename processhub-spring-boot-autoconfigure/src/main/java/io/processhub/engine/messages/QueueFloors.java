@@ -6,7 +6,6 @@
 package io.processhub.engine.messages;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.QueueHead;
 import io.processhub.store.QueueRead;
 import io.processhub.store.StoredMessage;
 
@@ -28,7 +28,7 @@ import io.processhub.store.StoredMessage;
  * <p>
  * Ids are not in the order of commits, so a floor never exceeds the
  * {@linkplain io.processhub.store.WorkflowMessageStore#settledId settled id}. A task that
- * becomes due or is redriven keeps its id, so its notification {@linkplain #reset resets}
+ * becomes due or is redriven keeps its id, so its notification {@linkplain #lower lowers}
  * the floor.
  */
 final class QueueFloors {
@@ -40,7 +40,7 @@ final class QueueFloors {
 	 */
 	private static final int REFRESH_TASKS = 32;
 
-	private static final long REFRESH_NANOS = Duration.ofMillis(200).toNanos();
+	private static final long REFRESH_NANOS = Duration.ofMillis(100).toNanos();
 
 	private final Map<String, AtomicLong> floors = new LinkedHashMap<>(16, 0.75f, true) {
 
@@ -75,7 +75,7 @@ final class QueueFloors {
 	 * Return a read that begins at the floor or above, and whose result raises the floor.
 	 */
 	synchronized ReservedRead apply(QueueRead read, Consumer<@Nullable Slice<StoredMessage>> end) {
-		// A reset during the read discards this object, and with it the raised floor
+		// lower() replaces this object, so that a read in flight cannot undo its effect
 		AtomicLong floor = this.floors.computeIfAbsent(read.processId(), (id) -> new AtomicLong());
 		long settled = this.settledId;
 		return new ReservedRead(new QueueRead(read.processId(), Math.max(read.after(), floor.get()), read.limit()),
@@ -103,8 +103,9 @@ final class QueueFloors {
 		return true;
 	}
 
-	synchronized void reset(Collection<String> processIds) {
-		processIds.forEach(this.floors::remove);
+	synchronized void lower(QueueHead head) {
+		this.floors.computeIfPresent(head.processId(),
+				(id, floor) -> new AtomicLong(Math.min(floor.get(), Math.max(0, head.firstId() - 1))));
 	}
 
 }

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -35,6 +34,7 @@ import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
+import io.processhub.store.QueueHead;
 import io.processhub.store.QueueRead;
 import io.processhub.store.Replacement;
 import io.processhub.store.StateCommit;
@@ -207,6 +207,11 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	@Override
 	public Slice<String> recipients(String hub, String after, int limit) {
 		return this.access.read(() -> this.queues.recipients(hub, after, limit));
+	}
+
+	@Override
+	public Slice<QueueHead> heads(String hub, String after, int limit) {
+		return this.access.read(() -> this.queues.heads(hub, after, limit));
 	}
 
 	@Override

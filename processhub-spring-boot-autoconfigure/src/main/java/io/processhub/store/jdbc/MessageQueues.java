@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +31,7 @@ import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
 import io.processhub.store.CommitReader;
 import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.QueueHead;
 import io.processhub.store.QueueRead;
 import io.processhub.store.StoredMessage;
 
@@ -133,9 +135,16 @@ final class MessageQueues {
 	}
 
 	Slice<String> recipients(String hub, String after, int limit) {
-		List<String> ids = this.jdbc.query("SELECT PROCESS_ID" + afterProcess(MessageRows.WAITING, limit),
-				(row, number) -> row.getString(1), hub, after);
-		return new Slice<>(ids.stream().distinct().toList(), ids.size() == limit);
+		Slice<QueueHead> heads = heads(hub, after, limit);
+		return new Slice<>(heads.items().stream().map(QueueHead::processId).toList(), heads.more());
+	}
+
+	Slice<QueueHead> heads(String hub, String after, int limit) {
+		List<QueueHead> rows = this.jdbc.query("SELECT PROCESS_ID, ID" + afterProcess(MessageRows.WAITING, limit),
+				(row, number) -> new QueueHead(row.getString(1), row.getLong(2)), hub, after);
+		Map<String, QueueHead> heads = new LinkedHashMap<>();
+		rows.forEach((row) -> heads.putIfAbsent(row.processId(), row));
+		return new Slice<>(List.copyOf(heads.values()), rows.size() == limit);
 	}
 
 	List<MessageInfo> listOf(String hub, MessageStatus status, String processId, long after, int limit) {

@@ -46,6 +46,7 @@ import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.QueueHead;
 import io.processhub.store.QueueRead;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.StateCommit;
@@ -193,6 +194,13 @@ class PostgresqlBatchesTests {
 					reader);
 		assertThat(reader.queue).isNull();
 		assertThat(waiting()).hasSize(2);
+	}
+
+	@Test
+	void pollReportsTheFirstIdOfEachRecipient() {
+		this.store.messages().add(HUB, List.of(message("first"), message("second")));
+		assertThat(this.store.messages().heads(HUB, "", 10).items())
+			.containsExactly(new QueueHead("a", waiting().get(0).id()));
 	}
 
 	@Test
