@@ -88,10 +88,9 @@ class WorkflowRoundTripTests {
 		// Polls add round trips to some workflows
 		await().atMost(DatabaseCluster.TIMEOUT).pollInterval(Duration.ofMillis(1)).untilAsserted(() -> {
 			String id = "stored-" + this.number++;
-			// The first call takes up to three round trips, because the process could be
-			// passivated
-			assertThat(this.cluster.relay().requestsDuring(() -> run(id))).hasSizeBetween(1 + 3 * 2, 3 + 3 * 2);
-			assertThat(log(id)).containsExactly("begin", "reply a", "reply b", "reply c");
+			this.hub.call(id, "create").join();
+			assertThat(this.cluster.relay().requestsDuring(() -> run(id))).hasSize(1 + 3 * 2);
+			assertThat(log(id)).containsExactly("create", "begin", "reply a", "reply b", "reply c");
 		});
 	}
 
