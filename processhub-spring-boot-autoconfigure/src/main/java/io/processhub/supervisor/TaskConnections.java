@@ -57,9 +57,9 @@ public final class TaskConnections {
 		if (size == 0) {
 			return Integer.MAX_VALUE;
 		}
-		int maximum = Math.max(1, size - 1);
-		int reserved = (this.used < maximum && !this.borrowed.containsKey(borrower)) ? 1 : 0;
-		return Math.max(reserved, Math.min(maximum, ConnectionShare.limit(size)) - this.used);
+		int share = Math.max(1, Math.min(size - 2, ConnectionShare.limit(size)));
+		int reserved = (this.used < size - 1 && !this.borrowed.containsKey(borrower)) ? 1 : 0;
+		return Math.max(reserved, share - this.used);
 	}
 
 	/**

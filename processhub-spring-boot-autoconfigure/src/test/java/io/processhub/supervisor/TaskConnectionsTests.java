@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TaskConnectionsTests {
 
 	@ParameterizedTest
-	@CsvSource({ "1, 1, 0", "2, 1, 0", "4, 3, 0", "10, 8, 1" })
+	@CsvSource({ "1, 1, 0", "2, 1, 0", "3, 1, 1", "5, 3, 1", "10, 8, 1" })
 	void tasksLeaveAConnectionToTheApplication(int poolSize, int forFirst, int forSecond) {
 		TaskConnections share = new TaskConnections(() -> poolSize);
 		assertThat(new BusyTask(share).permits).hasSize(forFirst);

@@ -8,6 +8,7 @@ package io.processhub.workflow;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -83,7 +84,7 @@ class BlockingTaskTests {
 	private void start(TransactionSetup setup, String... properties) {
 		this.database = setup.createDatabase();
 		TestPropertyValues.of(this.database.properties(this.database.url()))
-			.and("spring.datasource.hikari.maximum-pool-size=4", "test.timeout=" + TIMEOUT,
+			.and("spring.datasource.hikari.maximum-pool-size=5", "test.timeout=" + TIMEOUT,
 					"processhub.messages.retry.max-attempts=1")
 			.and(properties)
 			.applyTo(this.context);
@@ -150,24 +151,27 @@ class BlockingTaskTests {
 			this.begun.release();
 			this.gate.get();
 		});
-		IntStream.range(0, 20).forEach((tenant) -> this.hub.submit(new Export("a", tenant)));
+		IntStream.range(0, 30).forEach((tenant) -> this.hub.submit(new Export("a", tenant)));
 		this.begun.acquire(3);
 		this.steps.on("other", (run) -> this.begun.release());
-		WAIT.until(() -> this.hub.size() == 20);
+		WAIT.until(() -> this.hub.size() == 30);
 		this.hub.submit("other");
 		this.begun.acquire();
 		pool().getConnection().close();
 		assertThat(this.steps.runs("a")).hasSize(3);
+		assertThat(Thread.getAllStackTraces().values())
+			.filteredOn((stack) -> Arrays.toString(stack).contains("Exports"))
+			.hasSizeLessThan(12);
 		this.gate.complete(null);
 		assertThat(failures()).isEmpty();
-		assertThat(this.steps.runs("a")).hasSize(20);
+		assertThat(this.steps.runs("a")).hasSize(30);
 	}
 
 	@Test
 	void waitingForAnExhaustedPoolUsesNoAttempt(CapturedOutput output) throws Exception {
 		start(TransactionSetup.H2_JPA, "spring.datasource.hikari.connection-timeout=1000");
 		List<Connection> connections = new ArrayList<>();
-		for (int i = 0; i < 4; i++) {
+		for (int i = 0; i < 5; i++) {
 			connections.add(pool().getConnection());
 		}
 		this.hub.submit(new Export("a", 0));

@@ -138,6 +138,11 @@ public final class ProcessEraser {
 				more |= page.size() == PAGE;
 			}
 			return more;
+		}).whenComplete((more, failure) -> {
+			if (failure != null) {
+				// A repeated erasure would not find these messages
+				this.messages.deletions().announce(List.copyOf(deleted));
+			}
 		})
 			.thenCompose((more) -> this.messages.deletions().announce(deleted).thenApply((announced) -> more))
 			.thenCompose((more) -> more ? deleteMessages(id, onLock) : CompletableFuture.completedStage(null));

@@ -5,13 +5,20 @@
 
 package io.processhub.engine.tasks;
 
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 import io.processhub.engine.messages.ReceivedMessage;
 import io.processhub.logging.RateLimitedLog;
@@ -28,6 +35,17 @@ final class TaskRunner {
 	private static final int MAX_THREADS = 256;
 
 	private static final int RESERVED_THREADS = 32;
+
+	/**
+	 * The limit for a transactional method whose pool is not known yet.
+	 */
+	private static final int INITIAL_THREADS = 8;
+
+	/**
+	 * How long the initial limit applies to a method that does not reveal a pool, for
+	 * example because its transaction is woven by AspectJ.
+	 */
+	private static final Duration POOL_DISCOVERY_TIMEOUT = Duration.ofSeconds(1);
 
 	/**
 	 * The attempts whose code has not ended, with the ids of their messages.
@@ -50,6 +68,8 @@ final class TaskRunner {
 
 	private boolean exhausted;
 
+	private boolean discoveringPool;
+
 	/**
 	 * Create a runner.
 	 * @param onCapacity called without a lock when there may be capacity again after
@@ -59,8 +79,15 @@ final class TaskRunner {
 		this.type = type;
 		this.environment = environment;
 		this.listener = onCapacity::run;
+		this.discoveringPool = isTransactional(type.method().method());
 		this.warnings = new RateLimitedLog(LogFactory.getLog(TaskRunner.class), environment.context()::now);
 		environment.messages().deletions().addListener(this::onDeleted);
+	}
+
+	private static boolean isTransactional(@Nullable Method method) {
+		return method != null && Stream.<AnnotatedElement>of(method, method.getDeclaringClass())
+			.flatMap((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).stream())
+			.anyMatch((annotation) -> annotation.getType().getSimpleName().equals("Transactional"));
 	}
 
 	/**
@@ -69,8 +96,8 @@ final class TaskRunner {
 	 * @param idleQueue whether the queue has no running task
 	 */
 	synchronized int capacity(boolean idleQueue) {
-		int threads = Math.max(MAX_THREADS, this.type.concurrency()) + (idleQueue ? RESERVED_THREADS : 0)
-				- this.attempts.size();
+		int limit = Math.max(MAX_THREADS, this.type.concurrency()) + (idleQueue ? RESERVED_THREADS : 0);
+		int threads = (this.discoveringPool ? INITIAL_THREADS : limit) - this.attempts.size();
 		if (threads <= 0) {
 			this.exhausted = true;
 			return 0;
@@ -86,12 +113,23 @@ final class TaskRunner {
 		TaskConnections share = this.connections;
 		TaskExecution execution = new TaskExecution(this, message, (share != null) ? requestConnection(share) : null);
 		this.attempts.put(execution, message.id());
+		if (this.discoveringPool && this.attempts.size() == INITIAL_THREADS) {
+			this.environment.context().later(POOL_DISCOVERY_TIMEOUT, this::endPoolDiscovery);
+		}
 		return execution;
 	}
 
 	TaskConnections.Permit requestConnection(TaskConnections share) {
 		this.connections = share;
+		endPoolDiscovery();
 		return share.request(this.listener);
+	}
+
+	private synchronized void endPoolDiscovery() {
+		if (this.discoveringPool) {
+			this.discoveringPool = false;
+			this.environment.context().background().execute(this.listener::onAvailable);
+		}
 	}
 
 	void release(TaskExecution execution) {
