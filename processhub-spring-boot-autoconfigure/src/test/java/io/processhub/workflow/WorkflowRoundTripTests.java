@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -85,11 +86,17 @@ class WorkflowRoundTripTests {
 	private void assertRoundTrips(BiConsumer<ProcessContext, Job> request) {
 		Map.of("begin", "a", "reply a", "b", "reply b", "c")
 			.forEach((step, next) -> this.steps.on(step, (run) -> request.accept(run.context(), new Job(next))));
-		// Polls add round trips to some workflows
+		// The start of the queue and other periodic queries add round trips to some
+		// workflows
 		await().atMost(DatabaseCluster.TIMEOUT).pollInterval(Duration.ofMillis(1)).untilAsserted(() -> {
 			String id = "stored-" + this.number++;
 			this.hub.call(id, "create").join();
-			assertThat(this.cluster.relay().requestsDuring(() -> run(id))).hasSize(1 + 3 * 2);
+			List<String> requests = this.cluster.relay().requestsDuring(() -> run(id));
+			assertThat(count(requests, "(INSERT INTO|UPDATE|DELETE FROM) \\S*PROCESSHUB_(MESSAGE|PROCESS)"))
+				.isEqualTo(1 + 3 * 2);
+			// A sweep of the poller causes one more read
+			long polls = count(requests, "DUE_AT (BETWEEN|<=)") + 2 * count(requests, "SELECT PROCESS_ID, ID FROM");
+			assertThat(count(requests, "PROCESSHUB_MESSAGE") - polls).isLessThanOrEqualTo(1 + 3 * 2);
 			assertThat(log(id)).containsExactly("create", "begin", "reply a", "reply b", "reply c");
 		});
 	}
@@ -126,6 +133,10 @@ class WorkflowRoundTripTests {
 
 	private List<String> log(String id) {
 		return this.hub.<List<String>>call(id, new Read()).join();
+	}
+
+	private static long count(List<String> requests, String regex) {
+		return requests.stream().filter(Pattern.compile(regex).asPredicate()).count();
 	}
 
 }
