@@ -7,6 +7,7 @@ package io.processhub.state;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
@@ -37,9 +38,10 @@ import io.processhub.wire.WireWriter;
  * JSON with a leading space. Nodes of the earlier release {@code 96ec812d} do not know
  * that marker, and skip it as white space.
  * <p>
- * If a snapshot has {@link NumberedRequests}, its version is raised by one billion. A
- * node of release {@code 841127b0}, which would discard their outcomes, then refuses the
- * state and leaves the process to other nodes.
+ * If a snapshot has {@link NumberedRequests}, its version is written as the highest
+ * possible one, and their reminder has the real version. A node of release
+ * {@code 841127b0}, which would discard their outcomes, then refuses the state and leaves
+ * the process to other nodes.
  */
 public final class SnapshotFormat {
 
@@ -51,7 +53,9 @@ public final class SnapshotFormat {
 
 	private static final byte UNSTORED = ' ';
 
-	private static final int VERSION_GUARD = 1_000_000_000;
+	private static final int VERSION_GUARD = Integer.MAX_VALUE;
+
+	private static final String REAL_VERSION = "version";
 
 	private static final EncodedState GUARD_WITHOUT_STATE = new EncodedState(EncodedState.Encoding.JSON, VERSION_GUARD,
 			"null".getBytes(StandardCharsets.UTF_8));
@@ -196,14 +200,27 @@ public final class SnapshotFormat {
 		if (!snapshot.reminders().hasNumberedRequests()) {
 			return state;
 		}
-		return (state != null)
-				? new EncodedState(state.encoding(), Math.addExact(state.version(), VERSION_GUARD), state.bytes())
-				: GUARD_WITHOUT_STATE;
+		return (state != null) ? new EncodedState(state.encoding(), VERSION_GUARD, state.bytes()) : GUARD_WITHOUT_STATE;
 	}
 
-	private static @Nullable EncodedState withoutGuard(@Nullable EncodedState state) {
-		return (state != null && state.version() != VERSION_GUARD)
-				? new EncodedState(state.encoding(), state.version() - VERSION_GUARD, state.bytes()) : null;
+	private static Reminders withRealVersion(Snapshot snapshot) {
+		Reminder numbered = snapshot.reminders().get(NumberedRequests.REMINDER_NAME);
+		if (numbered == null) {
+			return snapshot.reminders();
+		}
+		EncodedState state = snapshot.state();
+		return snapshot.reminders()
+			.with(NumberedRequests.REMINDER_NAME, numbered
+				.withContext((state != null) ? Map.of(REAL_VERSION, String.valueOf(state.version())) : Map.of()));
+	}
+
+	private static @Nullable EncodedState withoutGuard(@Nullable EncodedState state, Reminders reminders) {
+		Reminder numbered = reminders.get(NumberedRequests.REMINDER_NAME);
+		if (numbered == null) {
+			return state;
+		}
+		int version = Integer.parseInt(numbered.context().getOrDefault(REAL_VERSION, "0"));
+		return (state != null && version != 0) ? new EncodedState(state.encoding(), version, state.bytes()) : null;
 	}
 
 	private static byte @Nullable [] writeState(@Nullable EncodedState state) {
@@ -240,7 +257,7 @@ public final class SnapshotFormat {
 			return snapshot.handledCalls();
 		}
 		WireWriter writer = new WireWriter(128);
-		snapshot.reminders().writeTo(writer);
+		withRealVersion(snapshot).writeTo(writer);
 		return concat(Objects.requireNonNullElse(snapshot.handledCalls(), EMPTY_TABLE), writer.toByteArray());
 	}
 
@@ -257,7 +274,7 @@ public final class SnapshotFormat {
 		WireReader reader = new WireReader(book);
 		CallDeduplicationTable calls = CallDeduplicationTable.readFrom(reader);
 		Reminders reminders = (reader.remaining() > 0) ? Reminders.readFrom(reader) : Reminders.NONE;
-		return Snapshot.of(reminders.hasNumberedRequests() ? withoutGuard(state) : state, calls, reminders);
+		return Snapshot.of(withoutGuard(state, reminders), calls, reminders);
 	}
 
 	/**

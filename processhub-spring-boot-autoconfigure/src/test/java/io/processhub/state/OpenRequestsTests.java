@@ -67,17 +67,18 @@ class OpenRequestsTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void storedVersionIsRaisedOnlyWhileNumberedRequestsAreOpen(boolean hasState) {
-		EncodedState state = hasState ? new EncodedState(EncodedState.Encoding.JSON, 3, new byte[] { '7' }) : null;
+		EncodedState state = hasState ? new EncodedState(EncodedState.Encoding.JSON, 2026010101, new byte[] { '7' })
+				: null;
 		List<OpenRequest> all = open(OpenRequests.MAX_LISTED + 1);
 		StoredState columns = columns(state);
-		assertThat(columns.version()).isEqualTo(hasState ? 1_000_000_003 : 1_000_000_000);
+		assertThat(columns.version()).isEqualTo(Integer.MAX_VALUE);
 		assertThat(columns.state()).isNotNull();
 		assertThat(SnapshotFormat.fromColumns(columns).state()).isEqualTo(state);
 		byte[] bytes = SnapshotFormat.write(Snapshot.of(state, this.requests.reminders()));
 		assertThat(bytes).isEqualTo(SnapshotFormat.write(columns));
 		assertThat(SnapshotFormat.read(bytes).state()).isEqualTo(state);
 		all.forEach((request) -> update(request, false));
-		assertThat(columns(state).version()).isEqualTo(hasState ? 3 : 1);
+		assertThat(columns(state).version()).isEqualTo(hasState ? 2026010101 : 1);
 	}
 
 	private List<OpenRequest> open(int count) {

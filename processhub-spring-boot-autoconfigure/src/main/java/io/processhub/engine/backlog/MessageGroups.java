@@ -117,13 +117,21 @@ public final class MessageGroups {
 	public CompletionStage<Long> retry(Backlog.Key group) {
 		AtomicLong retried = new AtomicLong();
 		MessageStatus status = (group.status() == Backlog.Status.DEAD) ? MessageStatus.FAILED : MessageStatus.DELAYED;
-		return scan(status, ScanPosition.START, RETRY_PAGE, (store, message) -> {
-			if (group.equals(Backlog.Key.of(message)) && store.repeat(this.context.hubId(), message.id()).isPresent()) {
+		// A request that fails again returns as a dead letter with a higher id, which
+		// must
+		// not be retried once more
+		AtomicLong lastId = new AtomicLong();
+		return scan(status, ScanPosition.START, PAGE, (store, message) -> {
+			lastId.accumulateAndGet(message.id(), Math::max);
+			return ScanPosition.after(message);
+		}).thenCompose((all) -> scan(status, ScanPosition.START, RETRY_PAGE, (store, message) -> {
+			if (message.id() <= lastId.get() && group.equals(Backlog.Key.of(message))
+					&& store.repeat(this.context.hubId(), message.id()).isPresent()) {
 				retried.incrementAndGet();
 				this.notifier.notifyRecipients(message.processId());
 			}
 			return ScanPosition.after(message);
-		}).whenComplete((all, failure) -> forget()).thenApply((all) -> retried.get());
+		})).whenComplete((all, failure) -> forget()).thenApply((all) -> retried.get());
 	}
 
 	private synchronized void forget() {

@@ -27,8 +27,9 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 
 	MessageDocument withHeader(WorkflowHeader header) {
 		return new MessageDocument(WORKFLOW_TYPE, null, List.of(),
-				(header.kind() != WorkflowHeader.Kind.CLOSE) ? List.of(this.values.get(0)) : List.of(), this.context,
-				this.trace, header);
+				(header.kind() != WorkflowHeader.Kind.CLOSE || header.unstorableReply()) ? List.of(this.values.get(0))
+						: List.of(),
+				this.context, this.trace, header);
 	}
 
 	MessageDocument toOutcome(WorkflowHeader.Kind kind, WorkflowHeader.@Nullable Result result) {

@@ -203,14 +203,12 @@ public final class ReceivedMessage implements DurableMessage {
 							? serializer().writeReply(value, this.method.replyType()) : null);
 		}
 		catch (Throwable ex) {
-			if (!document().header().expected().reply() && this.messages.hasOlderNodes()) {
-				return document().toOutcome(WorkflowHeader.Kind.CLOSE, null);
-			}
 			String reason = "The reply of %s cannot be stored as JSON: %s".formatted(this.method.name(),
 					ErrorText.message(ex));
-			if (document().header().expected().reply()) {
-				this.messages.warnings().warn(() -> reason, ex);
+			if (!document().header().expected().reply()) {
+				return document().toOutcome(WorkflowHeader.Kind.CLOSE, WorkflowHeader.Result.unknown(reason));
 			}
+			this.messages.warnings().warn(() -> reason, ex);
 			return document().toOutcome(WorkflowHeader.Kind.EXCEPTION, WorkflowHeader.Result.unknown(reason));
 		}
 	}

@@ -69,7 +69,8 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 	 * cannot be stored.
 	 */
 	boolean unstorableReply() {
-		return this.kind == Kind.EXCEPTION && this.result != null && this.result.types().isEmpty();
+		return (this.kind == Kind.EXCEPTION || this.kind == Kind.CLOSE) && this.result != null
+				&& this.result.types().isEmpty();
 	}
 
 	boolean outcome() {
@@ -138,7 +139,10 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 		/** The recipient has committed a checkpoint, but no reply has followed. */
 		MISSING,
 
-		/** Closes the request without invoking a handler. */
+		/**
+		 * Closes the request without invoking a handler, unless it stands for an
+		 * unstorable reply and the requester has since gained an {@code @OnReply} method.
+		 */
 		CLOSE
 
 	}

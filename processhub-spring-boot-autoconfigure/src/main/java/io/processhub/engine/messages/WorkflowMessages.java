@@ -178,7 +178,9 @@ public final class WorkflowMessages {
 		return (deleted.workflow() == null) ? null : switch (deleted.header().kind()) {
 			case REQUEST, REPLY, FAILURE, EXCEPTION, MISSING ->
 				create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null));
-			case TASK, TIMEOUT, CLOSE -> null;
+			case CLOSE ->
+				deleted.header().unstorableReply() ? create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null)) : null;
+			case TASK, TIMEOUT -> null;
 		};
 	}
 
