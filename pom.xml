@@ -416,6 +416,20 @@
 			</build>
 		</profile>
 		<profile>
+			<!-- "mvn -Pcomparison" measures the library beside its alternatives; see docs/verification.md. -->
+			<id>comparison</id>
+			<properties>
+				<maven.test.skip>true</maven.test.skip>
+				<spring-javaformat.validate.skip>true</spring-javaformat.validate.skip>
+			</properties>
+			<modules>
+				<module>processhub-spring-boot-starter/tests/comparison</module>
+			</modules>
+			<build>
+				<defaultGoal>process-test-classes</defaultGoal>
+			</build>
+		</profile>
+		<profile>
 			<!-- As "integration", and with the slow tests, many of which start several JVMs or compute for long. -->
 			<id>all</id>
 			<properties>

@@ -34,11 +34,11 @@ import io.processhub.benchmark.node.BenchmarkApplication;
  * <p>
  * There are also {@code baseline}, which compares durable calls with {@code pgbench} and
  * {@code IMap.set}; {@code cold}; {@code move-busy}; {@code tls}; {@code quorum};
- * {@code messages}; {@code kill-oldest}; {@code call-alone} and {@code durable-store},
- * which leave out the comparisons; {@code store}, which kills one node and then all, with
- * {@code --counts} processes in a database; and {@code large}, which starts a million
- * processes. {@code --jvm-arguments} are for the nodes. {@code --before=JAR} takes each
- * measurement with another build of {@code processhub-spring-boot-autoconfigure} first.
+ * {@code messages}; {@code kill-oldest}; {@code call-alone}, which leaves out the
+ * comparisons; {@code store}, which kills one node and then all, with {@code --counts}
+ * processes in a database; and {@code large}, which starts a million processes.
+ * {@code --jvm-arguments} are for the nodes. {@code --before=JAR} takes each measurement
+ * with another build of {@code processhub-spring-boot-autoconfigure} first.
  * <p>
  * {@code call} and {@code start-one} print a timeline across all nodes for the median,
  * the 99th and 99.9th percentile and the slowest one, from a round of their own.
@@ -68,8 +68,7 @@ public final class ClusterBenchmark {
 		measurements.put("call", new CallMeasurement(true));
 		measurements.put("call-alone", new CallMeasurement(false));
 		measurements.put("tls", new TlsMeasurement());
-		measurements.put("durable", new DurableMeasurement("none", "auto", "cluster", "store"));
-		measurements.put("durable-store", new DurableMeasurement("store"));
+		measurements.put("durable", new DurableMeasurement());
 		measurements.put("baseline", new BaselineMeasurement());
 		measurements.put("cold", new ColdNodeMeasurement());
 		measurements.put("quorum", new QuorumMeasurement());

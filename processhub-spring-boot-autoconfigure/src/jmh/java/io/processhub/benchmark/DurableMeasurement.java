@@ -6,7 +6,6 @@
 package io.processhub.benchmark;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.processhub.benchmark.cluster.NodeCluster;
 import io.processhub.benchmark.node.BenchmarkNode;
@@ -21,25 +20,21 @@ final class DurableMeasurement implements Measurement {
 
 	private static final List<Integer> CALLERS = List.of(64, 512);
 
-	private final List<String> types;
-
 	/**
-	 * Create a measurement.
-	 * @param levels the levels, with the first of which the others are compared
+	 * The first type is the baseline for the others.
 	 */
-	DurableMeasurement(String... levels) {
-		this.types = Stream.of(levels).map((level) -> "durable-" + level).toList();
-	}
+	private static final List<String> TYPES = List.of("durable-none", "durable-auto", "durable-cluster",
+			"durable-store");
 
 	@Override
 	public void run(Bench bench) {
 		try (Database database = new Database(bench.setup().directory());
 				NodeCluster<BenchmarkNode> cluster = bench.launch(database)) {
 			Figures.print("  durable-store is in %s", database);
-			this.types.forEach((type) -> cluster.node(0).tell((agent) -> agent.startType(type, PROCESSES)));
+			TYPES.forEach((type) -> cluster.node(0).tell((agent) -> agent.startType(type, PROCESSES)));
 			cluster.watch(false);
 			measure(bench, cluster, true);
-			bench.warmUp((step) -> measure(bench, cluster, this.types.get(step % this.types.size()), 512));
+			bench.warmUp((step) -> measure(bench, cluster, TYPES.get(step % TYPES.size()), 512));
 			for (int i = 0; i < bench.options().runs(); i++) {
 				measure(bench, cluster, false);
 			}
@@ -47,27 +42,26 @@ final class DurableMeasurement implements Measurement {
 	}
 
 	private void measure(Bench bench, NodeCluster<BenchmarkNode> cluster, boolean cold) {
-		for (String type : this.types) {
+		for (String type : TYPES) {
 			Latencies alone = measure(bench, cluster, type, 1);
 			bench.figures().add(type + ", 1 caller, p50", "µs", cold, alone.p50() / 1e3);
 		}
 		for (int callers : CALLERS) {
 			double undurable = 0;
-			for (String type : this.types) {
+			for (String type : TYPES) {
 				Latencies many = measure(bench, cluster, type, callers);
 				String measure = type + ", " + callers + " callers";
 				undurable = (undurable > 0) ? undurable : many.perSecond();
 				bench.figures().add(measure, "1/s", cold, many.perSecond());
 				bench.figures().add(measure + ", p50", "µs", cold, many.p50() / 1e3);
 				bench.figures().add(measure + ", p99", "µs", cold, many.p99() / 1e3);
-				bench.figures().add(measure + " : " + this.types.get(0), "ratio", cold, many.perSecond() / undurable);
+				bench.figures().add(measure + " : " + TYPES.get(0), "ratio", cold, many.perSecond() / undurable);
 			}
 		}
 	}
 
 	private static Latencies measure(Bench bench, NodeCluster<BenchmarkNode> cluster, String type, int callers) {
-		return cluster.node(0)
-			.ask((agent) -> agent.callType(type, PROCESSES, callers, bench.options().duration()));
+		return cluster.node(0).ask((agent) -> agent.callType(type, PROCESSES, callers, bench.options().duration()));
 	}
 
 }
