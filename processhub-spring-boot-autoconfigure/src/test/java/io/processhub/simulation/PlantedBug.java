@@ -452,7 +452,7 @@ enum PlantedBug {
 					return new TaskType(task.name(), task.argumentType(), task.method(),
 							(argument, context) -> ((CompletableFuture<?>) task.invoker().invoke(argument, context))
 								.copy(),
-							task.concurrency(), task.interval(), task.key())
+							task.concurrency(), task.interval(), task.key(), Duration.ofMillis(100))
 						.queueType(Duration.ofMillis(1));
 				}
 
