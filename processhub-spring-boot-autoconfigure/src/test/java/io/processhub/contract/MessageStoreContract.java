@@ -322,6 +322,24 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 	}
 
 	@Test
+	void largeCommitKeepsTheOrderAndSkipsDuplicates() {
+		takeUnder(10, "a");
+		List<String> texts = IntStream.range(0, 510).mapToObj(String::valueOf).toList();
+		Change[] changes = Stream
+			.concat(Stream.of(keyed("k", "0"), keyed("k", "duplicate")),
+					texts.stream().skip(1).map((text) -> message("a", text)))
+			.map((message) -> new Change(1, message))
+			.toArray(Change[]::new);
+		messages().save(this.hub, List.of(commit(10, 1, changes), commit(10, 2, changes)));
+		List<String> read = new ArrayList<>();
+		for (List<StoredMessage> page = waiting("a"); !page.isEmpty(); page = waiting("a")) {
+			read.addAll(texts(page));
+			messages().remove(this.hub, page.stream().map((each) -> new HandledMessage(each.id(), null)).toList());
+		}
+		assertThat(read).isEqualTo(texts);
+	}
+
+	@Test
 	void processesAreRemovedOnACondition() {
 		WorkflowProcessStore workflows = optional(store(), WorkflowProcessStore.class);
 		List<String> ids = List.of("a", "b");

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,15 @@ final class MessageRows {
 	 * The version of the format of the {@code BODY} column, stored with each message.
 	 */
 	static final int FORMAT = 1;
+
+	private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
+
+	/**
+	 * The number of small messages that share an {@code INSERT} in a large commit.
+	 */
+	private static final int ROWS_PER_INSERT = 250;
+
+	private static final int SMALL_BODY = 4096;
 
 	private final String table;
 
@@ -152,12 +162,25 @@ final class MessageRows {
 	}
 
 	private void addUnlessDuplicate(JdbcTemplate jdbc, String hub, List<NewMessage> messages) {
+		for (int from = 0; from < messages.size(); from += ROWS_PER_INSERT) {
+			addChunk(jdbc, hub, messages.subList(from, Math.min(from + ROWS_PER_INSERT, messages.size())));
+		}
+	}
+
+	private void addChunk(JdbcTemplate jdbc, String hub, List<NewMessage> messages) {
 		String insert = insertStatement();
 		List<Object[]> rows = messages.stream().map((message) -> values(hub, message)).toList();
 		String skipDuplicate = messages.stream().anyMatch((message) -> message.key() != null)
 				? skipDuplicateClause(jdbc) : "";
 		if (skipDuplicate != null) {
-			JdbcProcessStore.update(jdbc, insert + skipDuplicate, rows);
+			if (rows.size() == ROWS_PER_INSERT
+					&& messages.stream().allMatch((each) -> each.body().length <= SMALL_BODY)) {
+				jdbc.update(insert + (", " + VALUES).repeat(ROWS_PER_INSERT - 1) + skipDuplicate,
+						rows.stream().flatMap(Arrays::stream).toArray());
+			}
+			else {
+				JdbcProcessStore.update(jdbc, insert + skipDuplicate, rows);
+			}
 			// The update counts of MySQL and MariaDB do not show which rows were skipped
 			this.keys.reportCollisions(jdbc, hub, messages);
 			return;
@@ -214,7 +237,7 @@ final class MessageRows {
 
 	private String insertStatement() {
 		return "INSERT INTO " + this.table + " (HUB_ID, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, "
-				+ "SENT_AT, FORMAT, ATTEMPTS) VALUES (?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
+				+ "SENT_AT, FORMAT, ATTEMPTS) VALUES " + VALUES;
 	}
 
 	static int phase(NewMessage message) {
