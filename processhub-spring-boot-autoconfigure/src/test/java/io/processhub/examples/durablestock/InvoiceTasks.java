@@ -20,7 +20,7 @@ class InvoiceTasks {
 		this.mailer = mailer;
 	}
 
-	@HubTask
+	@HubTask(timeout = "30s")
 	@Redelivery(maxAttempts = 8)
 	void send(SendInvoice invoice, TaskContext task) {
 		this.mailer.send(invoice, task.idempotencyKey());
