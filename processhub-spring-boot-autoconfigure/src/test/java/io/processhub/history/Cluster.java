@@ -15,7 +15,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.Assert;
 import org.springframework.util.FileSystemUtils;
 
@@ -109,6 +111,10 @@ final class Cluster implements AutoCloseable {
 
 	List<Node> nodes() {
 		return this.nodes;
+	}
+
+	DataSource dataSource() {
+		return new DriverManagerDataSource(this.database.url());
 	}
 
 	void apply(Step step) {

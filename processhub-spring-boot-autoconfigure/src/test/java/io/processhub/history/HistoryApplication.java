@@ -20,6 +20,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
@@ -36,7 +37,8 @@ import io.processhub.kill.NodeConsole;
 		ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class })
 @Import({ ListProcess.InCluster.class, ListProcess.InStore.class, ListProcess.Passivating.class,
 		DeliveryProcess.ClusterTimer.class, DeliveryProcess.StoreTimer.class, DeliveryProcess.PassivatingTimer.class,
-		DeliveryProcess.Account.class })
+		DeliveryProcess.Account.class, WorkflowProcess.class, WorkflowProcess.Warehouse.class, WorkflowTasks.class })
+@EnableTransactionManagement(proxyTargetClass = true)
 final class HistoryApplication {
 
 	/**
@@ -84,6 +86,8 @@ final class HistoryApplication {
 			case "remind" ->
 				call(hub, id, new DeliveryProcess.Remind(Long.parseLong(request[3]), Integer.parseInt(request[4])));
 			case "transfer" -> call(hub, id, new DeliveryProcess.Transfer(Long.parseLong(request[3]), request[4]));
+			case "begin" -> call(hub, id, new WorkflowProcess.Begin(request[3],
+					WorkflowTasks.Approval.valueOf(request[4]), Integer.parseInt(request[5])));
 			case "activate" -> call(hub, id, new DeliveryProcess.GetState());
 			case "inspect" -> inspect(hub, id);
 			case "lookup" -> hub.lookup(id).map((process) -> process.instances().toString()).orElse("unknown");

@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -54,6 +55,8 @@ final class HistoryRun {
 
 	private final Journal journal;
 
+	private final WorkflowTables tables;
+
 	private final List<Violation> violations = new ArrayList<>();
 
 	private List<Workload> previous = List.of();
@@ -64,10 +67,13 @@ final class HistoryRun {
 
 	private int faults;
 
+	private long workflowCount;
+
 	private HistoryRun(HistorySettings settings, Cluster cluster, Journal journal) {
 		this.settings = settings;
 		this.cluster = cluster;
 		this.journal = journal;
+		this.tables = new WorkflowTables(cluster.dataSource());
 	}
 
 	public static void main(String[] args) {
@@ -107,6 +113,7 @@ final class HistoryRun {
 	}
 
 	private void run() throws IOException {
+		this.tables.create();
 		awaitCompleteCluster();
 		if (this.violations.isEmpty() && !this.settings.released().isEmpty()) {
 			runRound(this::upgradeNodes);
@@ -118,20 +125,26 @@ final class HistoryRun {
 			int drawn = random.nextInt(SHORTEST_ROUND, LONGEST_ROUND);
 			int seconds = (remaining - drawn < SHORTEST_ROUND) ? remaining : drawn;
 			this.schedule = FaultSchedule.draw(random, this.settings, seconds);
-			runRound(this::injectFaults);
+			runRound((workflows) -> injectFaults());
 			remaining -= seconds;
+		}
+		if (this.violations.isEmpty() && this.workflowCount == 0) {
+			this.violations.add(new Violation(Violation.Kind.UNAVAILABLE, "no workflow could be started"));
 		}
 	}
 
 	private void runRound(Disturbance disturbance) throws IOException {
 		this.journal.event("Round %d", ++this.round);
-		List<Workload> workloads = createWorkloads();
+		String suffix = "-" + this.round + "-";
+		WorkflowWorkload workflows = new WorkflowWorkload(this.cluster.nodes(), this.tables, suffix);
+		List<Workload> workloads = createWorkloads(suffix, workflows);
 		long deadline;
 		try (Load load = new Load()) {
 			load.start(workloads, this.cluster.nodes());
-			disturbance.run();
+			disturbance.run(workflows);
 			deadline = awaitCompleteCluster();
 		}
+		this.workflowCount += workflows.acknowledged();
 		Stream.concat(workloads.stream(), this.previous.stream())
 			.forEach((workload) -> await(deadline, workload::check));
 		if (this.violations.isEmpty()) {
@@ -145,15 +158,14 @@ final class HistoryRun {
 		}
 	}
 
-	private List<Workload> createWorkloads() {
+	private List<Workload> createWorkloads(String suffix, Workload workflows) {
 		List<Node> nodes = this.cluster.nodes();
-		String suffix = "-" + this.round + "-";
 		return List.of(new ListWorkload(nodes, "cluster-list" + suffix, 16, Duration.ofMillis(700)),
 				new ListWorkload(nodes, "store-list" + suffix, 8, Duration.ofMillis(700)),
 				new ListWorkload(nodes, "idle-list" + suffix, 3, Duration.ofSeconds(4)),
 				new TransferWorkload(nodes, "account" + suffix), new ReminderWorkload(nodes, "cluster-timer" + suffix),
-				new ReminderWorkload(nodes, "store-timer" + suffix),
-				new ReminderWorkload(nodes, "idle-timer" + suffix));
+				new ReminderWorkload(nodes, "store-timer" + suffix), new ReminderWorkload(nodes, "idle-timer" + suffix),
+				workflows);
 	}
 
 	private void injectFaults() {
@@ -166,7 +178,10 @@ final class HistoryRun {
 		}
 	}
 
-	private void upgradeNodes() throws IOException {
+	private void upgradeNodes(WorkflowWorkload workflows) throws IOException {
+		HeldWorkflows held = new HeldWorkflows(workflows, this.tables);
+		held.begin(this.cluster.nodes());
+		await(recoveryDeadline(), held::checkRunning);
 		for (int node = 1; node <= this.settings.nodes() && this.violations.isEmpty(); node++) {
 			// Each mix of versions gets some load
 			Polling.sleep(Duration.ofSeconds(10));
@@ -174,6 +189,13 @@ final class HistoryRun {
 			this.cluster.upgrade(node);
 			awaitCompleteCluster();
 		}
+		Instant deployed = Instant.now();
+		await(recoveryDeadline(), () -> held.checkTimeouts(deployed));
+		this.journal.event("%d workflows of the earlier release continue", held.release());
+	}
+
+	private static long recoveryDeadline() {
+		return System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
 	}
 
 	/**
@@ -182,7 +204,7 @@ final class HistoryRun {
 	 */
 	private long awaitCompleteCluster() {
 		this.violations.addAll(this.cluster.awaitChanges());
-		long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
+		long deadline = recoveryDeadline();
 		await(deadline, this.cluster::checkMembership);
 		return deadline;
 	}
@@ -205,8 +227,9 @@ final class HistoryRun {
 
 	private String report() {
 		StringBuilder report = new StringBuilder(
-				"%d violations in %d rounds with %d faults; %s; %d packets blocked%n".formatted(this.violations.size(),
-						this.round, this.faults, this.journal.statistics(), this.cluster.blockedPackets()));
+				"%d violations in %d rounds with %d faults; %s; %d workflows; %d packets blocked%n".formatted(
+						this.violations.size(), this.round, this.faults, this.journal.statistics(), this.workflowCount,
+						this.cluster.blockedPackets()));
 		if (!this.violations.isEmpty()) {
 			this.violations.forEach(this.journal::record);
 			this.violations.stream()
@@ -226,7 +249,7 @@ final class HistoryRun {
 	@FunctionalInterface
 	private interface Disturbance {
 
-		void run() throws IOException;
+		void run(WorkflowWorkload workflows) throws IOException;
 
 	}
 

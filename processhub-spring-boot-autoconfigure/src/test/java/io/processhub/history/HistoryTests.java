@@ -25,11 +25,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  * any combination of {@linkplain FaultType faults}, on real JVMs with either
  * {@link Setup}, real packet filters and PostgreSQL.
  * <p>
- * Clients on every node append to lists and read them, set reminders, and transfer with
- * durable messages. The lists must be {@linkplain ListHistory linearizable}, and each
- * reminder and transfer must be {@linkplain DeliveryHistory delivered exactly once}. Two
- * minutes after the last fault of a round, every list must accept appends through every
- * node, and no delivery may be outstanding.
+ * Clients on every node append to lists and read them, set reminders, transfer with
+ * durable messages, and begin workflows. The lists must be {@linkplain ListHistory
+ * linearizable}, and each reminder and transfer must be {@linkplain DeliveryHistory
+ * delivered exactly once}. Two minutes after the last fault of a round, every list must
+ * accept appends through every node, no delivery may be outstanding, and every workflow
+ * must have {@linkplain WorkflowHistory ended with the right result}.
  * <p>
  * The seed determines the faults, but not the requests that are in flight when they
  * happen.

@@ -43,9 +43,15 @@ record Violation(Kind kind, String description) {
 		STALE,
 
 		/**
-		 * A change was applied that was never requested.
+		 * A change was applied that was never requested, or that was rolled back.
 		 */
 		UNEXPECTED,
+
+		/**
+		 * The outcome of a request or the result of a workflow contradicts the behavior
+		 * of the recipients.
+		 */
+		WRONG_OUTCOME,
 
 		/**
 		 * A JVM ended by itself, or did not end when it was asked to.
@@ -58,7 +64,8 @@ record Violation(Kind kind, String description) {
 		UNAVAILABLE,
 
 		/**
-		 * A reminder has not fired, or a durable message has not been delivered.
+		 * A reminder has not fired, a durable message has not been delivered, or a
+		 * request has no outcome.
 		 */
 		OVERDUE;
 

@@ -1,0 +1,63 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.history;
+
+import java.util.List;
+import javax.sql.DataSource;
+
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+import io.processhub.history.WorkflowHistory.Effect;
+import io.processhub.history.WorkflowHistory.Step;
+
+/**
+ * The tables that the {@link WorkflowTasks} share with the test: their effects, and a
+ * gate that holds back approvals.
+ */
+final class WorkflowTables {
+
+	private final JdbcClient jdbc;
+
+	WorkflowTables(DataSource dataSource) {
+		this.jdbc = JdbcClient.create(dataSource);
+	}
+
+	void create() {
+		// A unique key would hide duplicates
+		this.jdbc.sql("CREATE TABLE EFFECT (WORKFLOW TEXT, STEP TEXT, AMOUNT BIGINT)").update();
+		this.jdbc.sql("CREATE TABLE GATE AS SELECT FALSE AS IS_OPEN, 0 AS ARRIVALS").update();
+	}
+
+	void insert(Effect effect) {
+		this.jdbc.sql("INSERT INTO EFFECT VALUES (?, ?, ?)")
+			.params(effect.workflow(), effect.step().name(), effect.amount())
+			.update();
+	}
+
+	List<Effect> effects(String workflowPrefix) {
+		return this.jdbc.sql("SELECT WORKFLOW, STEP, AMOUNT FROM EFFECT WHERE WORKFLOW LIKE ?")
+			.param(workflowPrefix + "%")
+			.query((row, number) -> new Effect(row.getString(1), Step.valueOf(row.getString(2)), row.getLong(3)))
+			.list();
+	}
+
+	void recordArrivalAtGate() {
+		this.jdbc.sql("UPDATE GATE SET ARRIVALS = ARRIVALS + 1").update();
+	}
+
+	int arrivalsAtGate() {
+		return this.jdbc.sql("SELECT ARRIVALS FROM GATE").query(Integer.class).single();
+	}
+
+	void openGate() {
+		this.jdbc.sql("UPDATE GATE SET IS_OPEN = TRUE").update();
+	}
+
+	boolean isGateOpen() {
+		return this.jdbc.sql("SELECT IS_OPEN FROM GATE").query(Boolean.class).single();
+	}
+
+}
