@@ -430,9 +430,12 @@
 										<sourceFileInclude>io/processhub/store/*Request.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/*Store.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/*Transaction.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/CommitReader.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/ListedProcess.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/MessageChange.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/NamedValues.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/Queue*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/Replacement.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/State*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/StoreCodec.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/Stored*.java</sourceFileInclude>
