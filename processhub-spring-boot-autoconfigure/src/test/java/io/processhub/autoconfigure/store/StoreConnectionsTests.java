@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -85,7 +84,11 @@ class StoreConnectionsTests {
 
 	private static TakeResult take(DataSource connections) {
 		TakeRequest request = new TakeRequest("locked", 1, 1, 1, "node", new byte[0], TakeCause.STARTED);
-		return new JdbcProcessStore(connections, "PROCESSHUB_", Clock.systemUTC()).take("hub", List.of(request)).get(0);
+		// Without an unusual request, PostgreSQL would need no separate commit
+		TakeRequest missing = new TakeRequest("missing", 1, 1, 1, "node", new byte[0], TakeCause.WOKEN);
+		return new JdbcProcessStore(connections, "PROCESSHUB_", Clock.systemUTC())
+			.take("hub", List.of(request, missing))
+			.get(0);
 	}
 
 	private static DataSource beforeCommit(DataSource target, Runnable action) {
