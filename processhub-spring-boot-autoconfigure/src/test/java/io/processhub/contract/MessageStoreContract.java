@@ -63,9 +63,8 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void pauseOfATaskIsKeptUntilItEnds() {
-		assumeTrue(messages() instanceof WorkflowMessageStore);
-		WorkflowMessageStore store = (WorkflowMessageStore) messages();
-		assumeTrue(store.setTaskPaused(this.hub, "a", true));
+		WorkflowMessageStore store = optional(messages(), WorkflowMessageStore.class);
+		assumeSupported(store, store.setTaskPaused(this.hub, "a", true), "setTaskPaused");
 		store.setTaskPaused(this.hub, "a", true);
 		store.setTaskPaused("other-" + this.hub, "b", true);
 		store.release(this.hub, NOW, 10);
@@ -77,11 +76,10 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void errorIsReplacedOnlyWhileAMessageIsWaiting() {
-		assumeTrue(messages() instanceof WorkflowMessageStore);
-		WorkflowMessageStore store = (WorkflowMessageStore) messages();
+		WorkflowMessageStore store = optional(messages(), WorkflowMessageStore.class);
 		add(message("a", "1"));
 		long id = waiting("a").get(0).id();
-		assumeTrue(store.lastMessageId() != 0);
+		assumeSupported(store, store.lastMessageId() != 0, "lastMessageId");
 		assertThat(store.lastMessageId()).isGreaterThanOrEqualTo(id);
 		store.replaceError(this.hub, id, "started");
 		assertThat(store.listOf(this.hub, MessageStatus.WAITING, "a", id - 1, 1))
@@ -302,7 +300,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 	@Test
 	void outcomeCancelsItsTimeoutUnlessTheTimeoutIsDue() {
 		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
-		assumeTrue(workflows.cancelsTimeouts(), "The store does not cancel timeouts");
+		assumeSupported(workflows, workflows.cancelsTimeouts(), "cancelsTimeouts");
 		takeUnder(10, "a");
 		Stream.of("1", "2", "3")
 			.forEach((id) -> add(
@@ -356,6 +354,17 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		assumeTrue(extension.isInstance(store),
 				"The store does not implement the optional " + extension.getSimpleName());
 		return extension.cast(store);
+	}
+
+	/**
+	 * Skip the test if a custom store lacks an optional method. The stores of the library
+	 * must support all methods.
+	 */
+	private static void assumeSupported(WorkflowMessageStore store, boolean supported, String method) {
+		if (store.getClass().getName().startsWith("io.processhub.")) {
+			assertThat(supported).as("support for " + method).isTrue();
+		}
+		assumeTrue(supported, "The store does not implement the optional " + method);
 	}
 
 	private MessageStore messages() {
