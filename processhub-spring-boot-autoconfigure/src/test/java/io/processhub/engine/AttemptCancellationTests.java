@@ -26,6 +26,7 @@ import io.processhub.process.TaskContext;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.StoredMessage;
+import io.processhub.store.UncertainCommitException;
 import io.processhub.store.WorkflowMessageStore;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.OnDemand;
@@ -134,6 +135,24 @@ class AttemptCancellationTests {
 		send(member, QUEUE, "deleted");
 		assertThat(messages(member, MessageStatus.WAITING)).isEmpty();
 		assertThat(this.begun).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void uncertainCommitIsRepeatedOnlyIfItWasRolledBack(boolean committed) {
+		WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+		Member member = this.cluster.join("m1");
+		willAnswer((invocation) -> {
+			if (committed) {
+				invocation.callRealMethod();
+				store.cancel(member.hub.hubId(), "key");
+			}
+			throw new UncertainCommitException(new IllegalStateException("Connection lost"), () -> committed);
+		}).willCallRealMethod().given(store).add(any(), any());
+		CompletableFuture<Void> sent = member.hub.submit("task", SendOptions.durable().key("key").after(TIMEOUT));
+		this.cluster.advance(SECOND);
+		assertThat(sent).isCompleted();
+		assertThat(messages(member, MessageStatus.DELAYED)).hasSize(committed ? 0 : 1);
 	}
 
 	@Test

@@ -15,12 +15,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
 import io.processhub.MessageInfo;
@@ -225,11 +227,18 @@ class SimulatedStore extends InMemoryProcessStore {
 
 	private Object addMaybe(Supplier<Object> request) {
 		maybe(() -> true);
+		AtomicBoolean committed = new AtomicBoolean();
 		try {
-			return maybe(request);
+			return maybe(() -> {
+				committed.set(true);
+				return request.get();
+			});
 		}
 		catch (IllegalStateException ex) {
-			throw new UncertainCommitException(ex);
+			throw new UncertainCommitException(ex, () -> {
+				Assert.state(!isAway(), "The store is unavailable");
+				return committed.get();
+			});
 		}
 	}
 

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,6 +71,13 @@ class WorkflowSimulationTests {
 	void queueKeepsItsRateAfterAnAbortedMove() {
 		SimulationPlan plan = new WorkflowsPlan();
 		assertThat(SimulationRun.of(plan.course(1798447944), plan).failure()).isNull();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1798596815, 1798597720, 1798597791, 1798597821, 1798597849 })
+	void retryOfAnUncertainSubmitDoesNotRestoreADeletedTask(long seed) {
+		SimulationPlan plan = new DeletionsPlan();
+		assertThat(SimulationRun.of(plan.course(seed), plan).failure()).isNull();
 	}
 
 	private static void assertInvariants(String name, SimulationPlan plan) {

@@ -34,6 +34,7 @@ import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.EntryRefusedException;
+import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StoreRefusedException;
 import io.processhub.store.UncertainCommitException;
@@ -202,18 +203,31 @@ public final class MessageWriter {
 			this.writeTask.trigger();
 			return CompletableFuture.completedStage(null);
 		}
-		return this.table
-			.change((store, hub) -> store.add(hub, batch.stream().map((pending) -> pending.message).toList()))
-			.handle((done, failure) -> {
-				if (failure == null) {
-					resize(2 * this.batchSize);
-					committed(batch);
-				}
-				this.writeTask.trigger();
-				return failure != null && failed(batch, FailureCode.unwrap(failure));
-			})
+		return this.table.change((store, hub) -> insert(store, hub, batch)).handle((done, failure) -> {
+			if (failure == null) {
+				resize(2 * this.batchSize);
+				committed(batch);
+			}
+			this.writeTask.trigger();
+			return failure != null && failed(batch, FailureCode.unwrap(failure));
+		})
 			.thenCompose((pause) -> pause ? this.context.retry(BACKOFF, () -> CompletableFuture.completedStage(null))
 					: CompletableFuture.completedStage(null));
+	}
+
+	/**
+	 * Add the messages that no earlier commit has stored. Their keys alone do not make a
+	 * retry safe, because a deletion frees the key. Blocks.
+	 */
+	private static void insert(MessageStore store, String hub, List<QueuedMessage> batch) {
+		List<QueuedMessage> missing = batch.stream().filter((pending) -> !pending.wasStored()).toList();
+		try {
+			store.add(hub, missing.stream().map((pending) -> pending.message).toList());
+		}
+		catch (UncertainCommitException ex) {
+			missing.forEach((pending) -> pending.onUncertainCommit(ex));
+			throw ex;
+		}
 	}
 
 	private void committed(List<QueuedMessage> messages) {
@@ -264,9 +278,6 @@ public final class MessageWriter {
 			failPermanently(batch, failure);
 			return false;
 		}
-		if (failure instanceof UncertainCommitException) {
-			batch.forEach((pending) -> pending.uncertain = true);
-		}
 		long now = this.context.now();
 		failPermanently(all().stream()
 			.filter((pending) -> this.table.isClosed() || now - pending.since > RETRY_TIMEOUT.toNanos()
@@ -311,13 +322,10 @@ public final class MessageWriter {
 	private CompletionStage<Boolean> writeLocked(QueuedMessage pending) {
 		return this.table.changeWhenUnlocked((store, hub) -> {
 			if (!pending.committed.isDone()) {
-				store.add(hub, List.of(pending.message));
+				insert(store, hub, List.of(pending));
 			}
 		}).exceptionallyCompose((failure) -> {
 			Throwable cause = FailureCode.unwrap(failure);
-			if (cause instanceof UncertainCommitException) {
-				pending.uncertain = true;
-			}
 			return (cause instanceof StoreRefusedException || pending.isUnsafeToRetry())
 					? CompletableFuture.failedStage(cause) : this.table.retry(cause, () -> writeLocked(pending));
 		});

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.store.NewMessage;
+import io.processhub.store.UncertainCommitException;
 
 /**
  * A message that the {@link MessageWriter} has not committed yet.
@@ -46,6 +47,8 @@ public final class QueuedMessage {
 	 */
 	volatile boolean uncertain;
 
+	private volatile @Nullable UncertainCommitException lastCommit;
+
 	QueuedMessage(NewMessage message, boolean replacing, @Nullable String sender, long number, long since) {
 		this.message = message;
 		this.replacing = replacing;
@@ -59,6 +62,19 @@ public final class QueuedMessage {
 	 */
 	boolean isUnsafeToRetry() {
 		return this.uncertain && (this.message.key() == null || this.replacing);
+	}
+
+	void onUncertainCommit(UncertainCommitException commit) {
+		this.uncertain = true;
+		this.lastCommit = commit;
+	}
+
+	/**
+	 * Return whether an unconfirmed commit has stored the message. Blocks.
+	 */
+	boolean wasStored() {
+		UncertainCommitException commit = this.lastCommit;
+		return commit != null && commit.wasCommitted();
 	}
 
 	int size() {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -105,6 +106,22 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public void add(String hub, List<NewMessage> messages) {
+		// The hub retries an uncertain commit only for messages that are deduplicated
+		if (messages.stream().allMatch((each) -> each.key() == null || this.rows.keys().isReplacement(each))) {
+			insert(hub, messages, UncertainCommitException::new);
+			return;
+		}
+		CommitReceipt receipt = new CommitReceipt(messages.get(messages.size() - 1).sentAt());
+		insert(hub, Stream.concat(messages.stream(), Stream.of(receipt.row())).toList(),
+				(failure) -> new UncertainCommitException(failure, () -> wasCommitted(hub, receipt)));
+	}
+
+	private boolean wasCommitted(String hub, CommitReceipt receipt) {
+		insert(hub, List.of(receipt.fence()), UnaryOperator.identity());
+		return this.access.read(() -> receipt.exists(this.jdbc, this.table, hub));
+	}
+
+	private void insert(String hub, List<NewMessage> messages, UnaryOperator<RuntimeException> ifUncertain) {
 		AtomicBoolean committing = new AtomicBoolean();
 		try {
 			if (this.transaction.isPostgresql() && messages.stream().noneMatch(this.rows.keys()::isReplacement)) {
@@ -124,7 +141,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 			});
 		}
 		catch (RuntimeException ex) {
-			throw committing.get() ? new UncertainCommitException(ex) : ex;
+			throw committing.get() ? ifUncertain.apply(ex) : ex;
 		}
 	}
 

@@ -173,9 +173,10 @@ final class MessageRows {
 		String skipDuplicate = messages.stream().anyMatch((message) -> message.key() != null)
 				? skipDuplicateClause(jdbc) : "";
 		if (skipDuplicate != null) {
-			if (rows.size() == ROWS_PER_INSERT
+			// In a JDBC batch, a receipt would cost a round trip on MySQL
+			if ((rows.size() == ROWS_PER_INSERT || messages.stream().anyMatch(CommitReceipt::isReceipt))
 					&& messages.stream().allMatch((each) -> each.body().length <= SMALL_BODY)) {
-				jdbc.update(insert + (", " + VALUES).repeat(ROWS_PER_INSERT - 1) + skipDuplicate,
+				jdbc.update(insert + (", " + VALUES).repeat(rows.size() - 1) + skipDuplicate,
 						rows.stream().flatMap(Arrays::stream).toArray());
 			}
 			else {
@@ -241,6 +242,9 @@ final class MessageRows {
 	}
 
 	static int phase(NewMessage message) {
+		if (CommitReceipt.isReceipt(message)) {
+			return HANDLED;
+		}
 		return (message.dueAt() != null) ? DELAYED : WAITING;
 	}
 

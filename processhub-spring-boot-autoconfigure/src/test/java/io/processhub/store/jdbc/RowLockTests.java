@@ -7,6 +7,7 @@ package io.processhub.store.jdbc;
 
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,8 +16,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-
 import javax.sql.DataSource;
 
 import org.awaitility.Awaitility;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
@@ -55,6 +58,7 @@ import io.processhub.process.StateProjection;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.HandledMessage;
+import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
@@ -64,6 +68,7 @@ import io.processhub.store.StateSave;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
+import io.processhub.store.UncertainCommitException;
 import io.processhub.store.WorkflowMessageStore;
 import io.processhub.store.WorkflowProcessStore;
 import io.processhub.testing.transaction.DatabaseCluster;
@@ -76,6 +81,10 @@ import io.processhub.testing.transaction.TransactionSetup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.BDDMockito.willReturn;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for the locks that {@link JdbcProcessStore} meets and takes, with the connections
@@ -206,6 +215,31 @@ class RowLockTests {
 			assertThat(this.messages.findDelayed(this.hub, "key")).isPresent();
 		}
 
+		@ParameterizedTest
+		@ValueSource(booleans = { true, false })
+		void outcomeOfAnUncertainCommitIsKnownOnceItsTransactionHasEnded(boolean committed) throws SQLException {
+			DataSource pool = this.jdbc.getDataSource();
+			DataSource database = mock(DataSource.class, delegatesTo(pool));
+			MessageStore other = new JdbcProcessStore(database, database, "PROCESSHUB_", Clock.systemUTC(), null)
+				.messages();
+			other.add(this.hub, List.of());
+			try (Connection connection = pool.getConnection()) {
+				willReturn(lostAtCommit(connection)).willAnswer(delegatesTo(pool)).given(database).getConnection();
+				UncertainCommitException uncertain = catchThrowableOfType(UncertainCommitException.class,
+						() -> other.add(this.hub, List.of(message("key", DUE))));
+				assertLocked(uncertain::wasCommitted);
+				if (committed) {
+					connection.commit();
+				}
+				connection.rollback();
+				assertThat(this.messages.cancel(this.hub, "key")).isEqualTo(committed);
+				assertThat(uncertain.wasCommitted()).isEqualTo(committed);
+			}
+			assertThat(this.messages.release(this.hub, Instant.EPOCH.plus(Duration.ofHours(1)), 10).items()).isEmpty();
+			assertThat(this.jdbc.queryForList("SELECT ID FROM PROCESSHUB_MESSAGE WHERE HUB_ID = ?", this.hub))
+				.isEmpty();
+		}
+
 		@Test
 		void releaseSkipsPagesOfLockedMessages() {
 			add("a", "b", "c", "free");
@@ -264,8 +298,8 @@ class RowLockTests {
 				});
 			});
 			assertThat(this.jdbc.queryForList(
-					"SELECT CONCAT(MESSAGE_KEY, ' ', PHASE) FROM PROCESSHUB_MESSAGE WHERE HUB_ID = ?", String.class,
-					this.hub))
+					"SELECT CONCAT(MESSAGE_KEY, ' ', PHASE) FROM PROCESSHUB_MESSAGE WHERE HUB_ID = ? AND PROCESS_ID <> 'processhub.commit'",
+					String.class, this.hub))
 				.containsOnly("undone " + MessageRows.DELAYED, "immediate " + MessageRows.WAITING);
 		}
 
@@ -330,6 +364,21 @@ class RowLockTests {
 				whileOpen(() -> lock("active"),
 						() -> assertLocked(() -> other.save(this.hub, List.of(state("active")))));
 				return assertThat(new JdbcTemplate(shared).queryForObject(query, String.class)).isEqualTo(before);
+			});
+		}
+
+		/**
+		 * Return a connection that fails from its commit on, and leaves the transaction
+		 * open.
+		 */
+		private static Connection lostAtCommit(Connection connection) {
+			AtomicBoolean lost = new AtomicBoolean();
+			return mock(Connection.class, (call) -> {
+				lost.compareAndSet(false, call.getMethod().getName().equals("commit"));
+				if (lost.get()) {
+					throw new SQLException("Connection lost", "08006");
+				}
+				return delegatesTo(connection).answer(call);
 			});
 		}
 
