@@ -201,7 +201,7 @@ public interface MessagingOperations {
 
 	/**
 	 * Cancel a durable message or a task that is delayed or waits for a retry. Its key
-	 * can then be used again.
+	 * can then be used again. The key of a message that has been handled is freed too.
 	 * <p>
 	 * Like a durable message, the cancellation is committed with the active transaction,
 	 * or with the state of the calling {@code STORE} process. In these two cases the

@@ -51,6 +51,7 @@ public interface MessageTransaction {
 	 * @param hub the hub id
 	 * @param key the idempotency key of the message
 	 * @return whether there was such a message
+	 * @see WorkflowMessageStore#cancel
 	 */
 	default boolean cancel(String hub, String key) {
 		throw new UnsupportedOperationException("cancel() is not implemented by " + getClass().getName());

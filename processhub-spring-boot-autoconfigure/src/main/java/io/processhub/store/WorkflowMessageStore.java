@@ -130,10 +130,22 @@ public interface WorkflowMessageStore extends MessageStore {
 	Optional<Long> findDelayed(String hub, String key);
 
 	/**
-	 * Delete the delayed message with an idempotency key.
+	 * Find the handled message whose idempotency key is retained, so that a cancellation
+	 * can {@linkplain HandledMessage delete it} together with the state of a process.
 	 * @param hub the hub id
 	 * @param key the key
-	 * @return whether there was such a message
+	 * @return the id of the message, if there is one; empty by default
+	 */
+	default Optional<Long> findHandled(String hub, String key) {
+		return Optional.empty();
+	}
+
+	/**
+	 * Delete the delayed message with an idempotency key. A store that implements
+	 * {@link #findHandled} also deletes the key if its message has been handled.
+	 * @param hub the hub id
+	 * @param key the key
+	 * @return whether there was a delayed message
 	 */
 	boolean cancel(String hub, String key);
 

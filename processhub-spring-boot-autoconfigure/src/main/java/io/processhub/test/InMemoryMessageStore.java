@@ -75,7 +75,9 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 			if (key == null || claimKey(hub, key, message)) {
 				Entry entry = new Entry(++this.lastId, message);
 				entries(hub).put(entry.id, entry);
-				Optional.ofNullable(message.cancelledKey()).ifPresent((timeout) -> cancel(hub, timeout));
+				Optional.ofNullable(message.cancelledKey())
+					.flatMap((timeout) -> findDelayed(hub, timeout))
+					.ifPresent((id) -> drop(hub, id));
 			}
 		}
 	}
@@ -289,7 +291,17 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
+	public synchronized Optional<Long> findHandled(String hub, String key) {
+		return entries(hub).values()
+			.stream()
+			.filter((entry) -> entry.status == null && key.equals(entry.message.key()))
+			.map((entry) -> entry.id)
+			.findFirst();
+	}
+
+	@Override
 	public synchronized boolean cancel(String hub, String key) {
+		findHandled(hub, key).ifPresent(entries(hub)::remove);
 		return findDelayed(hub, key).map((id) -> drop(hub, id)).orElse(false);
 	}
 

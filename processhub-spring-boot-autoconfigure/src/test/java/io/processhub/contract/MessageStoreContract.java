@@ -68,6 +68,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		store.setTaskPaused(this.hub, "a", true);
 		store.setTaskPaused("other-" + this.hub, "b", true);
 		store.release(this.hub, NOW, 10);
+		store.cancel(this.hub, "processhub.paused:a");
 		assertThat(store.findPausedTasks(this.hub, Set.of("a", "A", "b"))).containsExactly("a");
 		assertThat(store.recipients(this.hub, "", 10).items()).isEmpty();
 		store.setTaskPaused(this.hub, "a", false);
@@ -295,6 +296,18 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		assertThat(workflows.findDelayed(this.hub, "k")).contains(id);
 		assertThat(workflows.cancel(this.hub, "k")).isTrue();
 		assertThat(workflows.find(this.hub, id)).isEmpty();
+	}
+
+	@Test
+	void cancellationFreesARetainedKey() {
+		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		add(keyed("k", "1"));
+		assertThat(workflows.findHandled(this.hub, "k")).isEmpty();
+		workflows.remove(this.hub, List.of(new HandledMessage(waiting("a").get(0).id(), NOW)));
+		assumeSupported(workflows, workflows.findHandled(this.hub, "k").isPresent(), "findHandled");
+		assertThat(workflows.cancel(this.hub, "k")).isFalse();
+		add(keyed("k", "2"));
+		assertThat(texts(waiting("a"))).containsExactly("2");
 	}
 
 	@Test

@@ -136,6 +136,24 @@ class MessageKeyTests {
 			assertThat(output).contains("to process 'stored-other', because its key '" + this.id);
 		}
 
+		@ParameterizedTest
+		@EnumSource
+		void cancellationFreesTheKeyOfAHandledMessage(Commit commit) {
+			SendOptions keyed = SendOptions.durable().key(this.id);
+			send("first", keyed).join();
+			assertHandled("first");
+			this.cluster.bean(TransactionTemplate.class).executeWithoutResult((status) -> {
+				this.hub.cancelMessage(this.id).join();
+				status.setRollbackOnly();
+			});
+			send("duplicate", keyed).join();
+			commit(commit, () -> {
+				assertThat(this.hub.cancelMessage(this.id).join()).isFalse();
+				return send("second", keyed);
+			});
+			assertHandled("first", "second");
+		}
+
 		@Test
 		void rollbackKeepsTheOldMessage() {
 			send("old", this.later).join();

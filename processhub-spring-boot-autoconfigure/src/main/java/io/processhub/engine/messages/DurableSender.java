@@ -7,6 +7,7 @@ package io.processhub.engine.messages;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -14,6 +15,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.function.SingletonSupplier;
 
 import io.processhub.HubNotRunningException;
 import io.processhub.MessageSerializationException;
@@ -148,8 +151,8 @@ public final class DurableSender {
 	}
 
 	/**
-	 * Cancel a delayed message, in the same commit in which the calling thread would send
-	 * one.
+	 * Cancel a delayed message or free the key of a handled one, in the same commit in
+	 * which the calling thread would send a message.
 	 */
 	public CompletableFuture<Boolean> cancel(String key) {
 		WorkflowMessageStore messages = this.table.workflows();
@@ -160,11 +163,21 @@ public final class DurableSender {
 			return CompletableFuture.completedFuture(transaction.cancel(hub, key));
 		}
 		if (process != null) {
-			return CompletableFuture.completedFuture(process.cancel(key, () -> messages.findDelayed(hub, key)));
+			return CompletableFuture.completedFuture(cancelWithState(process, messages, hub, key));
 		}
 		return new CallFuture<Boolean>(this.calls)
 			.follow(this.writer.flush((locked) -> key.equals(locked.message.key()))
 				.thenCompose((flushed) -> this.table.queryForCaller((store, id) -> messages.cancel(hub, key))));
+	}
+
+	private static boolean cancelWithState(StoredSender process, WorkflowMessageStore messages, String hub,
+			String key) {
+		Supplier<Optional<Long>> delayed = SingletonSupplier.of(() -> messages.findDelayed(hub, key));
+		boolean cancelled = process.cancel(key, delayed);
+		if (delayed.get().isEmpty()) {
+			process.cancel(key, () -> messages.findHandled(hub, key));
+		}
+		return cancelled;
 	}
 
 	private @Nullable MessageTransaction joinTransaction(@Nullable StoredSender process) {

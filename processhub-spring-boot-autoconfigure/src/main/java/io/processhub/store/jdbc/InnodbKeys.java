@@ -89,23 +89,29 @@ final class InnodbKeys implements TransactionSynchronization {
 	}
 
 	/**
-	 * Cancel a delayed message.
+	 * Cancel a delayed message, or free the key of a handled one.
 	 * @param deleteByKey deletes a message that only this transaction can see
-	 * @return whether there was such a message
+	 * @return whether there was a delayed message
 	 */
 	boolean cancel(String hub, String name, BooleanSupplier deleteByKey) {
 		Key key = new Key(hub, name);
 		if (this.inserted.contains(key)) {
 			return deleteByKey.getAsBoolean();
 		}
-		String delayed = " AND PHASE + 0 = " + MessageRows.DELAYED;
+		String phases = " AND PHASE + 0 IN (" + MessageRows.DELAYED + ", " + MessageRows.HANDLED + ")";
 		Set<Long> tried = new HashSet<>();
 		// Look again after a miss, because another transaction may have replaced the row
-		for (Long id = findCommitted(key, delayed); id != null && tried.add(id); id = findCommitted(key, delayed)) {
-			if (this.jdbc.update("UPDATE " + this.table + " SET PHASE = " + MessageRows.HANDLED
-					+ ", DUE_AT = 0, BODY = NULL, LAST_ERROR = NULL WHERE ID = ?" + delayed, id) > 0) {
+		for (Long id = findCommitted(key, phases); id != null && tried.add(id); id = findCommitted(key, phases)) {
+			if (this.jdbc.update(
+					"UPDATE " + this.table + " SET PHASE = " + MessageRows.HANDLED
+							+ ", DUE_AT = 0, BODY = NULL, LAST_ERROR = NULL WHERE ID = ?" + MessageRows.IF_DELAYED,
+					id) > 0) {
 				this.cancelled.put(key, id);
 				return true;
+			}
+			// A handled row is not reused, because a node may still refer to its id
+			if (this.jdbc.update("DELETE FROM " + this.table + " WHERE ID = ?" + MessageRows.IF_RETAINED, id) > 0) {
+				return false;
 			}
 		}
 		return false;

@@ -315,7 +315,12 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public Optional<Long> findDelayed(String hub, String key) {
-		return this.access.read(() -> this.rows.findDelayed(this.jdbc, hub, key));
+		return this.access.read(() -> this.rows.find(this.jdbc, hub, key, MessageRows.IF_DELAYED));
+	}
+
+	@Override
+	public Optional<Long> findHandled(String hub, String key) {
+		return this.access.read(() -> this.rows.find(this.jdbc, hub, key, MessageRows.IF_RETAINED));
 	}
 
 	@Override

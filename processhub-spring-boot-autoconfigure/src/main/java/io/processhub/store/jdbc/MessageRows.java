@@ -58,6 +58,14 @@ final class MessageRows {
 	 */
 	static final int FORMAT = 1;
 
+	static final String IF_DELAYED = " AND PHASE + 0 = " + DELAYED;
+
+	/**
+	 * Selects the retained key of a handled message, but neither the pause of a task nor
+	 * a row that {@link InnodbKeys} has marked as cancelled.
+	 */
+	static final String IF_RETAINED = " AND DUE_AT + 0 > 0 AND PHASE + 0 = " + HANDLED;
+
 	private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
 
 	/**
@@ -322,16 +330,20 @@ final class MessageRows {
 		return found;
 	}
 
-	Optional<Long> findDelayed(JdbcTemplate jdbc, String hub, String key) {
-		return jdbc.query("SELECT ID" + delayedByKey(), (row, number) -> row.getLong(1), key, hub).stream().findFirst();
+	Optional<Long> find(JdbcTemplate jdbc, String hub, String key, String condition) {
+		return jdbc.query("SELECT ID" + byKey() + condition, (row, number) -> row.getLong(1), key, hub).stream().findFirst();
 	}
 
 	boolean cancel(JdbcTemplate jdbc, String hub, String key) {
-		return jdbc.update("DELETE" + delayedByKey(), key, hub) > 0;
+		if (jdbc.update("DELETE" + byKey() + IF_DELAYED, key, hub) > 0) {
+			return true;
+		}
+		jdbc.update("DELETE" + byKey() + IF_RETAINED, key, hub);
+		return false;
 	}
 
-	private String delayedByKey() {
-		return " FROM " + this.table + " WHERE MESSAGE_KEY = ? AND HUB_ID = ? AND PHASE + 0 = " + DELAYED;
+	private String byKey() {
+		return " FROM " + this.table + " WHERE MESSAGE_KEY = ? AND HUB_ID = ?";
 	}
 
 	/**
