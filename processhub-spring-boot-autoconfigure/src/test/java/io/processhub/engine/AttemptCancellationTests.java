@@ -22,6 +22,7 @@ import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
 import io.processhub.SendOptions;
 import io.processhub.StopOptions;
+import io.processhub.engine.messages.MessageDeletions;
 import io.processhub.process.TaskContext;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.MessageStore.Slice;
@@ -41,6 +42,7 @@ import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.BDDMockito.willCallRealMethod;
 import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.atLeastOnce;
 
@@ -156,6 +158,23 @@ class AttemptCancellationTests {
 	}
 
 	@Test
+	void lateCopiesOfAMessageThatWasDeletedInMemoryAreDeletedToo() {
+		Member member = this.cluster.join("m1");
+		send(member, QUEUE, "hang");
+		long id = messages(member, MessageStatus.WAITING).get(0).id();
+		drop(member, 0);
+		MessageDeletions deletions = member.parts().hub().messages().deletions();
+		List<Boolean> deleted = new ArrayList<>();
+		for (Duration delay : List.of(SECOND, SECOND, Duration.ofMinutes(1))) {
+			this.cluster.advance(delay);
+			deletions.track(id);
+			deleted.add(deletions.isDeleted(id));
+			deletions.untrack(id);
+		}
+		assertThat(deleted).containsExactly(true, true, false);
+	}
+
+	@Test
 	void deletionWithoutAnAnnouncementIsFoundInTheStore() {
 		Member member = this.cluster.join("m1");
 		send(member, QUEUE, "hang", "deleted", "next");
@@ -183,6 +202,20 @@ class AttemptCancellationTests {
 		this.cluster.run();
 		assertThat(this.hanging.get(0)).isCancelled();
 		assertThat(this.begun).containsExactly("hang");
+	}
+
+	@Test
+	void erasureThatFailsAnnouncesTheMessagesThatItHasDeleted() {
+		WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+		Member member = this.cluster.join("m1");
+		send(member, QUEUE, "hang", "next");
+		willCallRealMethod().willThrow(new IllegalStateException("Unavailable")).given(store).drop(any(), anyLong());
+		CompletableFuture<?> erased = member.hub.stop(List.of(QUEUE), StopOptions.defaults().withErase(true))
+			.toCompletionStage()
+			.toCompletableFuture();
+		this.cluster.advance(SECOND);
+		assertThat(erased).isCompletedExceptionally();
+		assertThat(this.hanging.get(0)).isCancelled();
 	}
 
 	@Test

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +37,8 @@ import io.processhub.wire.WireWriter;
  * several seconds still exist.
  * <p>
  * A deletion applies only to the copy in memory. If the store returns the id again, for
- * example after a restore from a backup, the message is delivered.
+ * example after a restore from a backup, the message is delivered once its tombstone has
+ * expired.
  */
 public final class MessageDeletions {
 
@@ -51,12 +53,12 @@ public final class MessageDeletions {
 	private final Map<Long, Entry> tracked = new HashMap<>();
 
 	/**
-	 * The deleted messages that a read in flight may still return, with the times of
-	 * their announcements, oldest first.
+	 * The deleted messages that a read or a grant in flight may still contain, with the
+	 * times of their announcements, oldest first.
 	 */
 	private final Map<Long, Long> tombstones = new LinkedHashMap<>();
 
-	private final List<Consumer<Collection<Long>>> listeners = new CopyOnWriteArrayList<>();
+	private final List<Consumer<Set<Long>>> listeners = new CopyOnWriteArrayList<>();
 
 	private final CoalescingTask verification;
 
@@ -81,7 +83,7 @@ public final class MessageDeletions {
 	/**
 	 * Register a listener for the ids of deleted messages, which must not block.
 	 */
-	public void addListener(Consumer<Collection<Long>> listener) {
+	public void addListener(Consumer<Set<Long>> listener) {
 		this.listeners.add(listener);
 	}
 
@@ -93,7 +95,7 @@ public final class MessageDeletions {
 		Entry entry = this.tracked.computeIfAbsent(id, (key) -> new Entry());
 		entry.references++;
 		expireTombstones();
-		entry.deleted |= this.tombstones.remove(id) != null;
+		entry.deleted |= this.tombstones.containsKey(id);
 		scheduleVerification();
 	}
 
@@ -133,21 +135,16 @@ public final class MessageDeletions {
 	public void onDeleted(Collection<Long> ids) {
 		synchronized (this) {
 			for (Long id : ids) {
-				if (!markDeleted(id)) {
-					this.tombstones.putIfAbsent(id, this.context.now());
+				this.tombstones.putIfAbsent(id, this.context.now());
+				Entry entry = this.tracked.get(id);
+				if (entry != null) {
+					entry.deleted = true;
 				}
 			}
 			expireTombstones();
 		}
-		this.listeners.forEach((listener) -> listener.accept(ids));
-	}
-
-	private synchronized boolean markDeleted(long id) {
-		Entry entry = this.tracked.get(id);
-		if (entry != null) {
-			entry.deleted = true;
-		}
-		return entry != null;
+		Set<Long> deleted = new LinkedHashSet<>(ids);
+		this.listeners.forEach((listener) -> listener.accept(deleted));
 	}
 
 	private void expireTombstones() {
@@ -173,11 +170,7 @@ public final class MessageDeletions {
 		return this.table.query((store, hub) -> this.table.workflows().findExisting(hub, ids))
 			// The next round repeats a failed query
 			.exceptionally((failure) -> Set.copyOf(ids))
-			.thenAccept((existing) -> {
-				List<Long> deleted = ids.stream().filter((id) -> !existing.contains(id)).toList();
-				deleted.forEach(this::markDeleted);
-				this.listeners.forEach((listener) -> listener.accept(deleted));
-			});
+			.thenAccept((existing) -> onDeleted(ids.stream().filter((id) -> !existing.contains(id)).toList()));
 	}
 
 	/**
