@@ -24,6 +24,7 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
 import io.processhub.store.MessageStore;
+import io.processhub.store.WorkflowMessageStore;
 
 /**
  * Groups the unhandled durable messages of a hub by status and error. Counts them with a
@@ -117,21 +118,33 @@ public final class MessageGroups {
 	public CompletionStage<Long> retry(Backlog.Key group) {
 		AtomicLong retried = new AtomicLong();
 		MessageStatus status = (group.status() == Backlog.Status.DEAD) ? MessageStatus.FAILED : MessageStatus.DELAYED;
-		// A request that fails again returns as a dead letter with a higher id, which
-		// must
-		// not be retried once more
-		AtomicLong lastId = new AtomicLong();
-		return scan(status, ScanPosition.START, PAGE, (store, message) -> {
-			lastId.accumulateAndGet(message.id(), Math::max);
-			return ScanPosition.after(message);
-		}).thenCompose((all) -> scan(status, ScanPosition.START, RETRY_PAGE, (store, message) -> {
-			if (message.id() <= lastId.get() && group.equals(Backlog.Key.of(message))
+		return lastId(status).thenCompose((lastId) -> scan(status, ScanPosition.START, RETRY_PAGE, (store, message) -> {
+			if (message.id() <= lastId && group.equals(Backlog.Key.of(message))
 					&& store.repeat(this.context.hubId(), message.id()).isPresent()) {
 				retried.incrementAndGet();
 				this.notifier.notifyRecipients(message.processId());
 			}
 			return ScanPosition.after(message);
 		})).whenComplete((all, failure) -> forget()).thenApply((all) -> retried.get());
+	}
+
+	/**
+	 * Return the highest id that a redrive covers. A request that fails again returns as
+	 * a dead letter with a higher id, and must not be retried once more.
+	 */
+	private CompletionStage<Long> lastId(MessageStatus status) {
+		return this.table
+			.queryForCaller(
+					(store, hub) -> (store instanceof WorkflowMessageStore workflows) ? workflows.lastMessageId() : 0L)
+			.thenCompose((id) -> (id != 0) ? CompletableFuture.completedStage(id) : scanForLastId(status));
+	}
+
+	private CompletionStage<Long> scanForLastId(MessageStatus status) {
+		AtomicLong lastId = new AtomicLong();
+		return scan(status, ScanPosition.START, PAGE, (store, message) -> {
+			lastId.accumulateAndGet(message.id(), Math::max);
+			return ScanPosition.after(message);
+		}).thenApply((all) -> lastId.get());
 	}
 
 	private synchronized void forget() {

@@ -6,20 +6,26 @@
 package io.processhub.engine.backlog;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
 import com.jayway.jsonpath.JsonPath;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
@@ -33,6 +39,7 @@ import io.processhub.engine.messages.MessageNotifier;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.MessageStore;
+import io.processhub.store.WorkflowMessageStore;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.HandlerMethod;
@@ -45,7 +52,9 @@ import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.withSettings;
 
 /**
@@ -65,14 +74,15 @@ class MessageGroupsTests {
 
 	private final Map<String, ProcessType> types = new HashMap<>();
 
+	private final WorkflowMessageStore store = mock();
+
 	private MessageGroups groups;
 
 	private long lastId;
 
 	@BeforeEach
 	void setUp() {
-		MessageStore store = mock();
-		given(store.listOf(any(), eq(MessageStatus.WAITING), any(), anyLong(), anyInt())).willAnswer((call) -> {
+		given(this.store.listOf(any(), eq(MessageStatus.WAITING), any(), anyLong(), anyInt())).willAnswer((call) -> {
 			long after = call.getArgument(3);
 			return this.waiting.get(call.<String>getArgument(2))
 				.stream()
@@ -80,7 +90,7 @@ class MessageGroupsTests {
 				.limit(call.<Integer>getArgument(4))
 				.toList();
 		});
-		given(store.listAfter(any(), eq(MessageStatus.WAITING), any(), anyInt()))
+		given(this.store.listAfter(any(), eq(MessageStatus.WAITING), any(), anyInt()))
 			.willAnswer((call) -> this.waiting.tailMap(call.getArgument(2), false)
 				.values()
 				.stream()
@@ -89,7 +99,7 @@ class MessageGroupsTests {
 				.toList());
 		MessageTable table = mock();
 		given(table.queryForCaller(any())).willAnswer((call) -> CompletableFuture
-			.completedStage(call.<BiFunction<MessageStore, String, ?>>getArgument(0).apply(store, "test")));
+			.completedStage(call.<BiFunction<MessageStore, String, ?>>getArgument(0).apply(this.store, "test")));
 		MessageNotifier notifier = mock(withSettings().stubOnly());
 		given(notifier.isStuck("unknown")).willReturn(true);
 		declare("call", Duration.ZERO, null);
@@ -161,6 +171,26 @@ class MessageGroupsTests {
 		assertThat(problems()).isEmpty();
 		this.time.advance(Duration.ofHours(1));
 		assertThat(problems()).hasSize(2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void redriveSkipsTheDeadLettersThatItCauses(boolean storeKnowsLastId) {
+		NavigableMap<Long, MessageInfo> dead = new TreeMap<>();
+		LongConsumer fail = (id) -> dead.put(id,
+				new MessageInfo(id, QUEUE, "Work", null, MessageStatus.FAILED, Instant.EPOCH, null, 1, "error"));
+		LongStream.rangeClosed(1, 100).forEach(fail);
+		given(this.store.lastMessageId()).willReturn(storeKnowsLastId ? 100L : 0L);
+		given(this.store.listAfter(any(), eq(MessageStatus.FAILED), eq(""), anyInt()))
+			.willAnswer((call) -> List.copyOf(dead.values()));
+		given(this.store.listOf(any(), eq(MessageStatus.FAILED), any(), eq(100L), anyInt()))
+			.willAnswer((call) -> List.copyOf(dead.tailMap(100L, false).values()));
+		given(this.store.repeat(any(), anyLong())).willAnswer((call) -> {
+			fail.accept(call.<Long>getArgument(1) + 100);
+			return Optional.of(QUEUE);
+		});
+		assertThat(this.groups.retry(Backlog.Key.of(dead.firstEntry().getValue()))).isCompletedWithValue(100L);
+		then(this.store).should(times(storeKnowsLastId ? 1 : 2)).listAfter(any(), any(), eq(""), anyInt());
 	}
 
 	private void declare(String name, Duration interval, @Nullable Duration shutdownTimeout) {
