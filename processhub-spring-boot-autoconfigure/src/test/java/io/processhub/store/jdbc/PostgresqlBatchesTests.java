@@ -27,13 +27,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 import io.processhub.store.CommitReader;
@@ -61,6 +65,10 @@ import io.processhub.testing.DatabaseServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.contains;
+import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for the properties of {@link PostgresqlBatches} that the store contract does not
@@ -124,6 +132,21 @@ class PostgresqlBatchesTests {
 		this.store.messages()
 			.save(HUB, List.of(commit("a", 1, new HandledMessage(cancelled, null), message("timeout"))));
 		assertThat(waiting()).singleElement().satisfies((message) -> assertThat(message.id()).isGreaterThan(cancelled));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void commitSucceedsIfTheQueryForKeyCollisionsFails(CapturedOutput output) throws SQLException {
+		this.store.messages().add(HUB, List.of(message("key")));
+		try (Connection connection = this.pool.getConnection()) {
+			Connection failing = mock(Connection.class, delegatesTo(connection));
+			willThrow(new SQLException("Connection lost")).given(failing)
+				.prepareStatement(contains("SELECT MESSAGE_KEY"));
+			assertThat(store(new SingleConnectionDataSource(failing, true)).messages()
+				.save(HUB, List.of(commit("a", 1, message("key"), message("other"))))).containsExactly(true);
+		}
+		assertThat(waiting()).extracting(StoredMessage::key).containsExactly("key", "other");
+		assertThat(output).contains("could not compare it with the stored one");
 	}
 
 	@Test
