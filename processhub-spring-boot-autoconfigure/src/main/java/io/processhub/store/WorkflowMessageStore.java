@@ -169,6 +169,10 @@ public interface WorkflowMessageStore extends MessageStore {
 	 * request, also deletes the delayed message with its
 	 * {@link NewMessage#cancelledKey()}. Otherwise the hub cancels a timeout only after
 	 * the requester has handled the outcome, so the timeout can overtake the outcome.
+	 * <p>
+	 * The status of the timeout decides, not its due time. Only a transaction of the
+	 * application may keep a delayed timeout that was due before the outcome was sent,
+	 * because its snapshot can show an outdated status.
 	 * @return {@code false} by default
 	 */
 	default boolean cancelsTimeouts() {

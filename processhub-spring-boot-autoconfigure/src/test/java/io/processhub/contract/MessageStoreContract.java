@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
@@ -310,14 +312,15 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		assertThat(texts(waiting("a"))).containsExactly("2");
 	}
 
-	@Test
-	void outcomeCancelsItsTimeoutUnlessTheTimeoutIsDue() {
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1 })
+	void outcomeCancelsItsTimeoutUnlessTheTimeoutIsWaiting(int secondsOverdue) {
 		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
 		assumeSupported(workflows, workflows.cancelsTimeouts(), "cancelsTimeouts");
 		takeUnder(10, "a");
 		Stream.of("1", "2", "3")
-			.forEach((id) -> add(
-					new NewMessage("a", NewMessage.TIMEOUT_KEY_PREFIX + id, "Text", bytes("timeout " + id), NOW, NOW)));
+			.forEach((id) -> add(new NewMessage("a", NewMessage.TIMEOUT_KEY_PREFIX + id, "Text", bytes("timeout " + id),
+					NOW, NOW.minusSeconds(secondsOverdue))));
 		add(keyed(NewMessage.TIMEOUT_KEY_PREFIX + "4", "timeout 4"));
 		workflows.save(this.hub,
 				List.of(commit(10, 1, new Change(1, keyed(NewMessage.OUTCOME_KEY_PREFIX + "1", "reply 1")))));

@@ -164,7 +164,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 					() -> skipped.stream()
 						.flatMap((commit) -> commit.changes().stream())
 						.map(StateCommit.Change::change));
-			return this.rows.save(this.jdbc, hub, skipped);
+			return this.rows.save(this.jdbc, hub, skipped, false);
 		}));
 	}
 
@@ -272,7 +272,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 			this.locks.checkProcesses(hub,
 					messages.stream().filter((each) -> each.epoch() != 0).map(CompletedMessage::processId));
 			this.locks.checkMessages(hub, messages.stream().map((each) -> each.message().id()));
-			return this.rows.complete(this.jdbc, hub, messages);
+			return this.rows.complete(this.jdbc, hub, messages, false);
 		}));
 	}
 

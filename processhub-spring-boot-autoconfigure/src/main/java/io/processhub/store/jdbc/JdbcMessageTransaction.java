@@ -125,7 +125,7 @@ final class JdbcMessageTransaction implements MessageTransaction {
 	public @Nullable CompletionStage<Boolean> complete(String hub, CompletedMessage message) {
 		TransactionWatch watch = TransactionWatch.of(this.bound, this.markers);
 		watch.beforeWrite();
-		return this.joined.byIndex(this.jdbc, () -> this.rows.complete(this.jdbc, hub, List.of(message)).get(0))
+		return this.joined.byIndex(this.jdbc, () -> this.rows.complete(this.jdbc, hub, List.of(message), true).get(0))
 				? watch.end() : null;
 	}
 

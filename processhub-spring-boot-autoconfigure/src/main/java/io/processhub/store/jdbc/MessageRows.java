@@ -95,9 +95,10 @@ final class MessageRows {
 	 * Save the state of processes, and in the same transaction insert the messages that
 	 * they have sent and remove those that they have handled. A commit is skipped
 	 * entirely unless its process is running under the same epoch according to its row.
+	 * @param joined whether the transaction belongs to the application
 	 * @return for each commit, whether it was accepted
 	 */
-	List<Boolean> save(JdbcTemplate jdbc, String hub, List<StateCommit> commits) {
+	List<Boolean> save(JdbcTemplate jdbc, String hub, List<StateCommit> commits, boolean joined) {
 		Map<String, StateRows.Row> rows = this.states.lock(jdbc, hub,
 				commits.stream().map((commit) -> commit.save().id()).toList());
 		List<Boolean> accepted = new ArrayList<>();
@@ -121,7 +122,7 @@ final class MessageRows {
 			this.states.replace(jdbc, hub, List.copyOf(newest.values()));
 		}
 		remove(jdbc, only(HandledMessage.class, changes));
-		addAndCancelTimeouts(jdbc, hub, only(NewMessage.class, changes));
+		addAndCancelTimeouts(jdbc, hub, only(NewMessage.class, changes), joined);
 		return accepted;
 	}
 
@@ -131,11 +132,11 @@ final class MessageRows {
 
 	/**
 	 * Insert messages, and delete the timeouts of the outcomes among them. A timeout is
-	 * deleted by its id, because InnoDB locks a gap for an absent key. An elapsed timeout
-	 * stays: it may have been released since the snapshot of the application's
-	 * transaction, which would fail.
+	 * deleted by its id, because InnoDB locks a gap for an absent key. A transaction of
+	 * the application keeps an elapsed timeout: the row may have been released since its
+	 * snapshot, in which case the deletion would fail the transaction.
 	 */
-	private void addAndCancelTimeouts(JdbcTemplate jdbc, String hub, List<NewMessage> messages) {
+	private void addAndCancelTimeouts(JdbcTemplate jdbc, String hub, List<NewMessage> messages, boolean joined) {
 		Map<String, Long> repliedAt = new TreeMap<>();
 		for (NewMessage message : messages) {
 			String key = message.cancelledKey();
@@ -143,15 +144,14 @@ final class MessageRows {
 				repliedAt.put(key, message.sentAt().toEpochMilli());
 			}
 		}
-		String delayed = "AND PHASE + 0 = " + DELAYED;
 		List<Object[]> ids = new ArrayList<>();
-		RowsById.query(jdbc, "SELECT ID, DUE_AT, MESSAGE_KEY FROM " + this.table, "MESSAGE_KEY", delayed, hub,
+		RowsById.query(jdbc, "SELECT ID, DUE_AT, MESSAGE_KEY FROM " + this.table, "MESSAGE_KEY", IF_DELAYED, hub,
 				repliedAt.keySet(), (row) -> {
-					if (row.getLong(2) >= Objects.requireNonNull(repliedAt.get(row.getString(3)))) {
+					if (!joined || row.getLong(2) >= Objects.requireNonNull(repliedAt.get(row.getString(3)))) {
 						ids.add(new Object[] { row.getLong(1) });
 					}
 				});
-		JdbcProcessStore.update(jdbc, "DELETE FROM " + this.table + " WHERE ID = ? " + delayed, ids);
+		JdbcProcessStore.update(jdbc, "DELETE FROM " + this.table + " WHERE ID = ?" + IF_DELAYED, ids);
 		add(jdbc, hub, messages);
 	}
 
@@ -294,9 +294,10 @@ final class MessageRows {
 
 	/**
 	 * Replace messages with their outcomes, unless they have been handled or deleted.
+	 * @param joined whether the transaction belongs to the application
 	 * @return for each message, whether it was replaced
 	 */
-	List<Boolean> complete(JdbcTemplate jdbc, String hub, List<CompletedMessage> messages) {
+	List<Boolean> complete(JdbcTemplate jdbc, String hub, List<CompletedMessage> messages, boolean joined) {
 		// Lock processes before messages, as save() does, to avoid deadlocks
 		List<String> fenced = messages.stream()
 			.filter((each) -> each.epoch() != 0)
@@ -318,7 +319,7 @@ final class MessageRows {
 		}
 		remove(jdbc, accepted.stream().map(CompletedMessage::message).toList());
 		addAndCancelTimeouts(jdbc, hub,
-				accepted.stream().map(CompletedMessage::outcome).filter(Objects::nonNull).toList());
+				accepted.stream().map(CompletedMessage::outcome).filter(Objects::nonNull).toList(), joined);
 		return results;
 	}
 
@@ -331,7 +332,9 @@ final class MessageRows {
 	}
 
 	Optional<Long> find(JdbcTemplate jdbc, String hub, String key, String condition) {
-		return jdbc.query("SELECT ID" + byKey() + condition, (row, number) -> row.getLong(1), key, hub).stream().findFirst();
+		return jdbc.query("SELECT ID" + byKey() + condition, (row, number) -> row.getLong(1), key, hub)
+			.stream()
+			.findFirst();
 	}
 
 	boolean cancel(JdbcTemplate jdbc, String hub, String key) {
