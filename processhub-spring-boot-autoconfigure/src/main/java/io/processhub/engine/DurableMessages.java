@@ -12,6 +12,7 @@ import io.processhub.engine.backlog.MessageGroups;
 import io.processhub.engine.backlog.UnhandledMessageCheck;
 import io.processhub.engine.messages.AbsentRecipients;
 import io.processhub.engine.messages.DurableSender;
+import io.processhub.engine.messages.LostRuns;
 import io.processhub.engine.messages.MessageDeletions;
 import io.processhub.engine.messages.MessageNotifier;
 import io.processhub.engine.messages.MessagePoller;
@@ -23,6 +24,7 @@ import io.processhub.engine.messages.ProcessEraser;
 import io.processhub.engine.messages.RequestSender;
 import io.processhub.engine.messages.WorkflowMessages;
 import io.processhub.engine.tasks.TaskDispatcher;
+import io.processhub.engine.view.Cluster;
 
 /**
  * The components that handle the durable messages of a hub on this node, from the start
@@ -40,12 +42,28 @@ import io.processhub.engine.tasks.TaskDispatcher;
 record DurableMessages(MessageTable table, WorkflowMessages workflows, DurableSender sender, MessageWriter writer,
 		MessageReader reader, MessageResults results, MessagePoller poller, MessageBacklog backlog,
 		MessageGroups groups, MessageNotifier notifier, RequestSender requests, TaskDispatcher tasks,
-		UnhandledMessageCheck check, ProcessEraser eraser, AbsentRecipients absent, MessageDeletions deletions) {
+		UnhandledMessageCheck check, ProcessEraser eraser, AbsentRecipients absent, MessageDeletions deletions,
+		LostRuns lostRuns) {
 
 	void start() {
 		this.tasks.start();
+		this.lostRuns.onPossibleCrash();
 		this.poller.start();
 		this.check.start();
+	}
+
+	void clusterChanged(Cluster before, Cluster after) {
+		this.lostRuns.clusterChanged(before, after);
+		this.tasks.clusterChanged(before, after);
+	}
+
+	/**
+	 * Begin the shutdown.
+	 * @return a stage that completes when the tasks of this node have ended
+	 */
+	CompletionStage<Void> shutDown() {
+		this.reader.cancelRecords();
+		return this.tasks.shutDown();
 	}
 
 	/**

@@ -14,6 +14,7 @@ import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.messages.AbsentRecipients;
 import io.processhub.engine.messages.CommitReads;
 import io.processhub.engine.messages.DurableSender;
+import io.processhub.engine.messages.LostRuns;
 import io.processhub.engine.messages.MessageDeletions;
 import io.processhub.engine.messages.MessageNotifier;
 import io.processhub.engine.messages.MessagePoller;
@@ -51,13 +52,14 @@ final class DurableParts {
 				() -> hub.nodes.cluster().protocol() < Protocol.REQUEST_OUTCOMES, () -> hub.messages().notifier());
 		MessageWriter writer = new MessageWriter(context, table);
 		MessageResults results = new MessageResults(context, messages, writer, ports.monitor());
+		LostRuns lostRuns = new LostRuns(context, table, hub.nodes, () -> hub.messages().tasks().advanceAll());
 		TaskDispatcher tasks = new TaskDispatcher(
 				new TaskEnvironment(context, hub.supervisor, messages, results, store.tasks(), ports.propagation(),
 						ports.observations(), ports.memory(), store.faults(), new ThreadLocal<>()),
-				new TaskCluster(hub.nodes, hub.requests, hub.registry, readiness),
+				new TaskCluster(hub.nodes, hub.requests, hub.registry, readiness), lostRuns,
 				hub.settings.supervisor().shutdownTimeout());
 		MessageReader reader = new MessageReader(context, hub.registry, hub.supervisor, readiness, messages, results,
-				tasks::onTasksWaiting, ports.memory(), store.faults());
+				tasks::onTasksWaiting, ports.memory(), store.faults(), lostRuns);
 		AbsentRecipients absent = new AbsentRecipients(context, messages, requests, hub.sleeping, hub.commands, reader);
 		ProcessCreator creator = new BatchingProcessCreator(context, readiness, specs, hub.commands::startForMessages,
 				hub.sleeping);
@@ -71,7 +73,7 @@ final class DurableParts {
 				new MessageBacklog(messages, notifier), new MessageGroups(context, table, notifier), notifier,
 				new RequestSender(context, sender, messages, notifier), tasks,
 				new UnhandledMessageCheck(context, hub.registry, messages),
-				new ProcessEraser(messages, writer, hub.commands, specs), absent, deletions);
+				new ProcessEraser(messages, writer, hub.commands, specs), absent, deletions, lostRuns);
 	}
 
 }

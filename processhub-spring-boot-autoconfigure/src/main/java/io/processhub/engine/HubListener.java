@@ -73,7 +73,7 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		this.hub.replicated.clusterChanged(before, after);
 		this.hub.router.membersChanged(this.hub.ports.membership().members());
 		if (this.hub.durable != null) {
-			this.hub.durable.tasks().clusterChanged(before, after);
+			this.hub.durable.clusterChanged(before, after);
 		}
 		this.hub.reconciler.clusterChanged(before, after);
 		this.hub.nodeCommands.clusterChanged(before, after);

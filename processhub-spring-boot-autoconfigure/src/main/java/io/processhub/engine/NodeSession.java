@@ -349,7 +349,8 @@ final class NodeSession {
 		// A stop without a timeout does not intend to hand anything over
 		boolean handsOver = !timeout.isZero();
 		ShutdownDeadline deadline = new ShutdownDeadline(this.hub.context, this.hub.supervisor, timeout);
-		CompletionStage<Void> tasksEnded = withTasks(TaskDispatcher::shutDown);
+		CompletionStage<Void> tasksEnded = (this.hub.durable != null) ? this.hub.durable.shutDown()
+				: CompletableFuture.completedStage(null);
 		return afterShutdownHooks(() -> this.hub.nodes.changeStatus(Status.LEAVING))
 			.thenCompose((announced) -> flush(timeout))
 			.thenCompose((flushed) -> awaitDrained(() -> !handsOver || deadline.hasPassed()))

@@ -13,8 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
 import io.processhub.store.MessageStore.Slice;
 
 /**
@@ -202,7 +200,7 @@ public interface WorkflowMessageStore extends MessageStore {
 
 	/**
 	 * Return the highest id of the messages of all hubs. After a crash, the hub records
-	 * the starts of tasks up to this id with {@link #replaceError}. The default
+	 * the starts of messages up to this id with {@link #replaceErrors}. The default
 	 * implementation returns 0, so that lost runs are not counted.
 	 * @return the id, or a higher one that has already been assigned
 	 */
@@ -211,13 +209,24 @@ public interface WorkflowMessageStore extends MessageStore {
 	}
 
 	/**
-	 * Replace the last error of a waiting message, without counting an attempt. Has no
-	 * effect if there is no such message.
+	 * Return the last errors of those of the given messages that are waiting. The default
+	 * implementation reports all messages as waiting without an error.
 	 * @param hub the hub id
-	 * @param id the message id
-	 * @param error a text with at most 4,000 characters, or {@code null}
+	 * @param ids the distinct message ids
+	 * @return the errors by message id, with an empty string for a message that has none
 	 */
-	default void replaceError(String hub, long id, @Nullable String error) {
+	default Map<Long, String> findErrors(String hub, Collection<Long> ids) {
+		return ids.stream().collect(Collectors.toMap((id) -> id, (id) -> ""));
+	}
+
+	/**
+	 * Replace the last errors of messages, without counting an attempt. Messages that are
+	 * not waiting are skipped.
+	 * @param hub the hub id
+	 * @param errors texts with at most 4,000 characters by message id. An empty string
+	 * removes the error
+	 */
+	default void replaceErrors(String hub, Map<Long, String> errors) {
 	}
 
 	/**

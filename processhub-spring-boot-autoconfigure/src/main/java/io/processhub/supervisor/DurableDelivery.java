@@ -90,6 +90,13 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	/**
+	 * Fail this attempt instead of offering the message to its process.
+	 */
+	public void reject(Throwable error) {
+		this.result.completeExceptionally(error);
+	}
+
+	/**
 	 * Return the result of the delivery, which completes exceptionally if this attempt
 	 * fails.
 	 */

@@ -336,11 +336,25 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
-	public synchronized void replaceError(String hub, long id, @Nullable String error) {
-		Entry entry = entries(hub).get(id);
-		if (entry != null && entry.status == MessageStatus.WAITING) {
-			entry.error = error;
+	public synchronized Map<Long, String> findErrors(String hub, Collection<Long> ids) {
+		Map<Long, String> errors = new HashMap<>();
+		for (long id : ids) {
+			Entry entry = entries(hub).get(id);
+			if (entry != null && entry.status == MessageStatus.WAITING) {
+				errors.put(id, Objects.requireNonNullElse(entry.error, ""));
+			}
 		}
+		return errors;
+	}
+
+	@Override
+	public synchronized void replaceErrors(String hub, Map<Long, String> errors) {
+		errors.forEach((id, error) -> {
+			Entry entry = entries(hub).get(id);
+			if (entry != null && entry.status == MessageStatus.WAITING) {
+				entry.error = error.isEmpty() ? null : error;
+			}
+		});
 	}
 
 	@Override

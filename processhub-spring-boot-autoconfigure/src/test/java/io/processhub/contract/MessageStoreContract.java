@@ -84,12 +84,15 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		long id = waiting("a").get(0).id();
 		assumeSupported(store, store.lastMessageId() != 0, "lastMessageId");
 		assertThat(store.lastMessageId()).isGreaterThanOrEqualTo(id);
-		store.replaceError(this.hub, id, "started");
+		assertThat(store.findErrors(this.hub, List.of(id, id + 1))).isEqualTo(Map.of(id, ""));
+		store.replaceErrors(this.hub, Map.of(id, "started", -1L, ""));
+		assertThat(store.findErrors(this.hub, List.of(id))).isEqualTo(Map.of(id, "started"));
 		assertThat(store.listOf(this.hub, MessageStatus.WAITING, "a", id - 1, 1))
 			.extracting(MessageInfo::error, MessageInfo::attempts)
 			.containsExactly(tuple("started", 0));
 		store.fail(this.hub, id, 1, "failed", null);
-		store.replaceError(this.hub, id, null);
+		store.replaceErrors(this.hub, Map.of(id, ""));
+		assertThat(store.findErrors(this.hub, List.of(id))).isEmpty();
 		assertThat(store.listOf(this.hub, MessageStatus.FAILED, "a", 0, 1)).extracting(MessageInfo::error)
 			.containsExactly("failed");
 	}

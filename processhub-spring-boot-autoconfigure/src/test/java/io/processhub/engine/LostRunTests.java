@@ -59,6 +59,30 @@ class LostRunTests extends AbstractTaskQueueTests {
 	}
 
 	@Test
+	void crashLoopWithAnotherCauseFailsNoTask() {
+		submit(join("m"), "a", 1);
+		crash(6, 20);
+		advance(45);
+		assertThat(messages(MessageStatus.FAILED)).isEmpty();
+		assertThat(running()).hasSize(1);
+	}
+
+	@Test
+	void lastRunThatContinuesBeyondAPartitionIsNotLost() {
+		submit(join("m"), "a", 1);
+		crash(3, 65);
+		Run last = running().get(0);
+		join("other");
+		this.cluster.cutOff(last.member());
+		advance(90);
+		assertThat(messages(MessageStatus.FAILED)).isEmpty();
+		assertThat(running()).containsExactly(last);
+		this.cluster.kill(last.member());
+		advance(20);
+		assertThat(messages(MessageStatus.FAILED)).hasSize(1);
+	}
+
+	@Test
 	void runsThatAShutdownInterruptsAreNotCounted() {
 		submit(join("m"), "a", 1);
 		for (int i = 0; i < 5; i++) {
@@ -101,6 +125,14 @@ class LostRunTests extends AbstractTaskQueueTests {
 		submit(join("m1"), "a", 1);
 		assertThat(running()).hasSize(1);
 		assertThat(messages(MessageStatus.WAITING)).singleElement().extracting(MessageInfo::error).isNull();
+	}
+
+	private void crash(int times, int secondsAfterEach) {
+		for (int i = 0; i < times; i++) {
+			this.cluster.kill(owner());
+			join("m" + i);
+			advance(secondsAfterEach);
+		}
 	}
 
 }

@@ -7,6 +7,7 @@ package io.processhub.engine;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -16,7 +17,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.MessageStatus;
+import io.processhub.RestartPolicy;
 import io.processhub.TaskOperations;
+import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Protocol;
 
@@ -56,6 +59,26 @@ class TaskGrantTests extends AbstractTaskQueueTests {
 		submit(this.first, "a", 100);
 		assertThat(this.runs).hasSize(101).extracting(Run::member).containsOnly(owner());
 		assertThat(this.cluster.sent(MessageKind.GRANT)).isEmpty();
+	}
+
+	@Test
+	void shortTasksLeaveANodeWhoseThreadsAreAllTaken() {
+		this.endsAtOnce = (task) -> task.startsWith("a/");
+		submit(this.first, "a", 1);
+		Member full = owner();
+		IntStream.iterate(0, (key) -> key + 1)
+			.filter((key) -> full.hub.localNode()
+				.equals(full.parts()
+					.cluster()
+					.target(new StoredSpec(TYPE + ":" + key, TYPE, null, RestartPolicy.PERMANENT, 1000, null,
+							Map.of()))))
+			.limit(256 + 32)
+			.forEach((key) -> full.hub.submit(key + "/0"));
+		advance(2);
+		assertThat(running()).hasSize(256 + 32).extracting(Run::member).containsOnly(full);
+		this.runs.clear();
+		submit(this.first, "a", 3);
+		assertThat(this.runs).hasSize(3).extracting(Run::member).doesNotContain(full);
 	}
 
 	@Test

@@ -80,6 +80,16 @@ class WorkflowSimulationTests {
 		assertThat(SimulationRun.of(plan.course(seed), plan).failure()).isNull();
 	}
 
+	/**
+	 * In this course, a task loses two runs in unrelated crashes, and both sides of a
+	 * partition then run its queue.
+	 */
+	@Test
+	void healthyTaskSurvivesCrashesAndAPartition() {
+		SimulationPlan plan = new DeletionsPlan();
+		assertThat(SimulationRun.of(plan.course(1798597828), plan).failure()).isNull();
+	}
+
 	private static void assertInvariants(String name, SimulationPlan plan) {
 		Coverage coverage = SimulationCheck.assertInvariants(name, plan, SEEDS);
 		assertThat(coverage.percent(Coverage.Check.OUTCOMES)).isGreaterThan(75);

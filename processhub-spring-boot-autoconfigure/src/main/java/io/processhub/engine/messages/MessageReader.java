@@ -15,11 +15,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 
 import org.apache.commons.logging.Log;
@@ -36,7 +34,6 @@ import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.QueueRead;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.CommitFaults;
-import io.processhub.supervisor.DurableDelivery;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.Recipient;
 import io.processhub.supervisor.definition.TaskType;
@@ -56,8 +53,6 @@ public final class MessageReader {
 	private static final Duration STALL = Duration.ofSeconds(30);
 
 	private static final int PROCESSES_PER_READ = 16;
-
-	private static final int BATCH = 64;
 
 	/**
 	 * The delay before retrying a process that cannot accept messages now, for example
@@ -107,9 +102,12 @@ public final class MessageReader {
 
 	private final CommitFaults faults;
 
+	private final LostRuns lostRuns;
+
 	public MessageReader(HubContext context, Registry registry, ProcessSupervisor supervisor, NodeReadiness readiness,
 			WorkflowMessages messages, MessageResults results, Predicate<String> notifyTaskQueue, MemoryBudget memory,
-			CommitFaults faults) {
+			CommitFaults faults, LostRuns lostRuns) {
+		this.lostRuns = lostRuns;
 		this.messages = messages;
 		this.notifyTaskQueue = notifyTaskQueue;
 		this.faults = faults;
@@ -142,7 +140,7 @@ public final class MessageReader {
 				}
 			}
 		}
-		busy.forEach(Batch::cancelIfGone);
+		busy.forEach((batch) -> batch.delivery.cancelIfGone());
 		this.readTask.trigger();
 	}
 
@@ -156,9 +154,20 @@ public final class MessageReader {
 			batch = this.batches.get(id);
 		}
 		if (batch != null) {
-			batch.cancelIfGone();
+			batch.delivery.cancelIfGone();
 		}
 		return batch == null;
+	}
+
+	/**
+	 * Do not count the current runs as lost, because this node is shutting down.
+	 */
+	public void cancelRecords() {
+		List<Batch> current;
+		synchronized (this) {
+			current = List.copyOf(this.batches.values());
+		}
+		current.forEach((batch) -> batch.delivery.cancelRecord());
 	}
 
 	/**
@@ -178,9 +187,9 @@ public final class MessageReader {
 			return null;
 		}
 		this.lastReadAt.put(type, this.context.now());
-		Batch batch = new Batch(id, type, recipient, true);
+		Batch batch = new Batch(id, type, deliveryTo(id, recipient), true);
 		this.batches.put(id, batch);
-		return new ReservedRead(new QueueRead(id, 0, BATCH), (queue) -> deliver(batch, queue));
+		return new ReservedRead(new QueueRead(id, 0, BatchDelivery.MAX_MESSAGES), (queue) -> deliver(batch, queue));
 	}
 
 	private String typeOf(String id) {
@@ -198,7 +207,7 @@ public final class MessageReader {
 			return CompletableFuture.completedStage(null);
 		}
 		// Without a batch, no message can overtake one whose commit a test discards
-		int limit = (this.faults.isActive() || !next.get(0).readAhead) ? 1 : BATCH;
+		int limit = (this.faults.isActive() || !next.get(0).readAhead) ? 1 : BatchDelivery.MAX_MESSAGES;
 		return this.table.query((store, hub) -> store.read(hub, next.stream().map((batch) -> batch.id).toList(), limit))
 			.whenComplete((queues, failure) -> {
 				// A failed read is not retried here. The messages stay in the store,
@@ -235,7 +244,7 @@ public final class MessageReader {
 			Recipient recipient = this.supervisor.recipient(id);
 			// An id is queued twice if it has been started again with another type
 			if (recipient != null && !this.batches.containsKey(id)) {
-				Batch batch = new Batch(id, type, recipient, this.budget.mayReadAhead(type));
+				Batch batch = new Batch(id, type, deliveryTo(id, recipient), this.budget.mayReadAhead(type));
 				this.batches.put(id, batch);
 				next.add(batch);
 			}
@@ -270,33 +279,29 @@ public final class MessageReader {
 		return ids;
 	}
 
+	private BatchDelivery deliveryTo(String id, Recipient recipient) {
+		return new BatchDelivery(id, recipient, this.messages, this.results, this.lostRuns);
+	}
+
 	private void deliver(Batch batch, @Nullable Slice<StoredMessage> queue) {
 		List<StoredMessage> read = (queue != null) ? queue.items() : List.of();
 		List<StoredMessage> messages;
 		synchronized (this) {
 			messages = this.budget.admit(batch.type, leadingBatch(read));
+			batch.messages = messages;
 			batch.more |= queue != null && (queue.more() || messages.size() < read.size());
 		}
-		List<CompletableFuture<Boolean>> settled = new ArrayList<>();
-		boolean accepted = true;
-		for (StoredMessage message : messages) {
-			ReceivedMessage received = new ReceivedMessage(this.messages, batch.id, batch.recipient.storeEpoch(),
-					message, batch.recipient.type().handlers());
-			DurableDelivery delivery = new DurableDelivery(batch.recipient, received);
-			batch.deliveries.add(delivery);
-			settled.add(this.results.record(received, delivery.result()).toCompletableFuture());
-			// Once a message is rejected, reject the rest of the batch too, to preserve
-			// the order
-			accepted = accepted && batch.recipient.offer(delivery);
-			if (!accepted) {
-				delivery.leaveInStore();
-			}
+		batch.delivery.deliver(messages, () -> truncate(batch))
+			.whenCompleteAsync((stored, failure) -> end(batch, failure == null && !stored), this.context.background());
+	}
+
+	private void truncate(Batch batch) {
+		synchronized (this) {
+			this.budget.release(batch.type, batch.messages.subList(1, batch.messages.size()));
+			batch.messages = List.of(batch.messages.get(0));
+			batch.more = true;
 		}
-		CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new))
-			.whenCompleteAsync(
-					(all, failure) -> end(batch, messages,
-							failure == null && !settled.stream().allMatch(CompletableFuture::join)),
-					this.context.background());
+		this.readTask.trigger();
 	}
 
 	/**
@@ -309,9 +314,9 @@ public final class MessageReader {
 		return (fresh.isEmpty() && !messages.isEmpty()) ? List.of(messages.get(0)) : fresh;
 	}
 
-	private void end(Batch batch, List<StoredMessage> messages, boolean someLeft) {
+	private void end(Batch batch, boolean someLeft) {
 		synchronized (this) {
-			this.budget.release(batch.type, messages);
+			this.budget.release(batch.type, batch.messages);
 			this.batches.remove(batch.id);
 			if (batch.more || someLeft) {
 				want(batch.type, batch.id);
@@ -328,7 +333,7 @@ public final class MessageReader {
 	 */
 	private static final class Batch {
 
-		private final Queue<DurableDelivery> deliveries = new ConcurrentLinkedQueue<>();
+		private List<StoredMessage> messages = List.of();
 
 		/**
 		 * Whether more messages may be waiting in the store. Guarded by the reader's
@@ -338,27 +343,17 @@ public final class MessageReader {
 
 		private final String id;
 
-		private final Recipient recipient;
+		private final BatchDelivery delivery;
 
 		private final String type;
 
 		private final boolean readAhead;
 
-		Batch(String id, String type, Recipient recipient, boolean readAhead) {
+		Batch(String id, String type, BatchDelivery delivery, boolean readAhead) {
 			this.id = id;
 			this.type = type;
-			this.recipient = recipient;
+			this.delivery = delivery;
 			this.readAhead = readAhead;
-		}
-
-		/**
-		 * Cancel the deliveries if the process has terminated on this node, because its
-		 * handler may never return. The messages stay in the store and are read again.
-		 */
-		void cancelIfGone() {
-			if (this.recipient.isGone()) {
-				this.deliveries.forEach(DurableDelivery::leaveInStore);
-			}
 		}
 
 	}

@@ -185,11 +185,15 @@ public final class MessageTable {
 	 */
 	public static void writeError(String text, String className, Consumer<String> write) {
 		try {
-			write.accept(text.substring(0, Math.min(text.length(), MAX_ERROR_LENGTH)).replace('\0', ' '));
+			write.accept(toStorable(text));
 		}
 		catch (EntryRefusedException ex) {
 			write.accept(className);
 		}
+	}
+
+	static String toStorable(String error) {
+		return error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH)).replace('\0', ' ');
 	}
 
 	public boolean isClosed() {

@@ -20,12 +20,12 @@ import io.processhub.store.StoredMessage;
  *
  * @param end receives the messages, or {@code null} if the read was not made
  */
-record ReservedRead(QueueRead read, Consumer<@Nullable Slice<StoredMessage>> end) {
+public record ReservedRead(QueueRead read, Consumer<@Nullable Slice<StoredMessage>> end) {
 
 	/**
 	 * The maximum number of processes in one query.
 	 */
-	static final int MAX_PROCESSES = 256;
+	public static final int MAX_PROCESSES = 256;
 
 	private static final int MAX_MESSAGES = 1024;
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.engine.messages.LostRunsException;
 import io.processhub.engine.messages.ReceivedMessage;
+import io.processhub.engine.messages.RecordedRun;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.supervisor.DurableDelivery;
 
@@ -43,7 +44,8 @@ final class LocalAttempt {
 		this.owner = owner;
 		this.message = message;
 		this.acceptedAt = owner.environment.context().now();
-		this.record = owner.lostRuns.select(owner.type, message);
+		this.record = owner.lostRuns.select(owner.type, message, owner.type.concurrency() + TaskWorker.MAX_UNRECORDED,
+				this.finished);
 	}
 
 	boolean hasBegun() {
@@ -71,7 +73,7 @@ final class LocalAttempt {
 			execute();
 			return;
 		}
-		run.begin(this.finished).whenCompleteAsync((admitted, failure) -> this.owner.locked(() -> {
+		run.beginTask().whenCompleteAsync((admitted, failure) -> this.owner.locked(() -> {
 			boolean runs = failure == null && admitted && !this.interrupted && this.owner.mayRunHere();
 			if (runs) {
 				execute();

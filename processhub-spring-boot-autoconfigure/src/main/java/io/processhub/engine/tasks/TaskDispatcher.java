@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.messages.LostRuns;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
@@ -51,16 +52,13 @@ public final class TaskDispatcher {
 
 	private final TaskPauses pauses;
 
-	private final LostRuns lostRuns;
-
 	private final Duration shutdownTimeout;
 
-	public TaskDispatcher(TaskEnvironment environment, TaskCluster cluster, Duration shutdownTimeout) {
-		Runnable advance = () -> this.queuesByTask.values().forEach(TaskQueues::advanceAll);
+	public TaskDispatcher(TaskEnvironment environment, TaskCluster cluster, LostRuns lostRuns,
+			Duration shutdownTimeout) {
 		this.cluster = cluster;
 		this.shutdownTimeout = shutdownTimeout;
-		this.pauses = new TaskPauses(this.queuesByTask.keySet(), environment, cluster, advance);
-		this.lostRuns = new LostRuns(environment, advance);
+		this.pauses = new TaskPauses(this.queuesByTask.keySet(), environment, cluster, this::advanceAll);
 		this.environment = environment;
 		environment.context()
 			.types()
@@ -69,14 +67,17 @@ public final class TaskDispatcher {
 			.map(TaskType::of)
 			.filter(Objects::nonNull)
 			.forEach((task) -> this.queuesByTask.put(task.name(),
-					new TaskQueues(task, environment, cluster, this.pauses, this.lostRuns)));
+					new TaskQueues(task, environment, cluster, this.pauses, lostRuns)));
 	}
 
 	public void start() {
 		if (!this.queuesByTask.isEmpty()) {
 			this.pauses.invalidate();
-			this.lostRuns.onPossibleCrash();
 		}
+	}
+
+	public void advanceAll() {
+		this.queuesByTask.values().forEach(TaskQueues::advanceAll);
 	}
 
 	public TaskPauses pauses() {
@@ -139,11 +140,6 @@ public final class TaskDispatcher {
 		if (this.queuesByTask.isEmpty() || before.members().equals(after.members())
 				|| !this.cluster.readiness().isRunning()) {
 			return;
-		}
-		if (before.others()
-			.stream()
-			.anyMatch((node) -> after.member(node.id()) == null && !this.cluster.nodes().hasStopped(node.id()))) {
-			this.lostRuns.onPossibleCrash();
 		}
 		// A node may have stored a pause during a partition or just before its crash
 		this.pauses.invalidate();

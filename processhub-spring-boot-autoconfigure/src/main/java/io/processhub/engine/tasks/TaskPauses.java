@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 
 import org.springframework.util.Assert;
 
+import io.processhub.engine.messages.CachedQuery;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.support.HubContext;
@@ -53,8 +54,8 @@ public final class TaskPauses {
 		this.context = environment.context();
 		this.table = environment.messages().table();
 		this.cluster = cluster;
-		this.paused = new CachedQuery<>(environment, (store) -> store.findPausedTasks(this.context.hubId(), names),
-				onChange);
+		this.paused = new CachedQuery<>(this.context, environment.messages().table(),
+				(store) -> store.findPausedTasks(this.context.hubId(), names), onChange);
 	}
 
 	boolean allowsStart(String name) {

@@ -14,7 +14,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
+import io.processhub.engine.messages.LostRuns;
 import io.processhub.engine.messages.ReadBudget;
+import io.processhub.engine.messages.ReservedRead;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.HubScheduler.Cancellable;
@@ -25,8 +27,6 @@ import io.processhub.time.HubScheduler.Cancellable;
  * object guards all its queues.
  */
 final class TaskQueues {
-
-	private static final int MAX_READS = 256;
 
 	private static final long MAX_PREFETCHED_BYTES = 4 << 20;
 
@@ -50,7 +50,7 @@ final class TaskQueues {
 
 	private final Set<TaskQueue> waitingForCapacity = new LinkedHashSet<>();
 
-	final Permits reads = new Permits(MAX_READS);
+	final Permits reads = new Permits(ReservedRead.MAX_PROCESSES);
 
 	private final Map<String, TaskQueue> queues = new HashMap<>();
 

@@ -9,12 +9,14 @@ import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -359,10 +361,26 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
-	public void replaceError(String hub, long id, @Nullable String error) {
-		change(hub, id, () -> this.jdbc.update(
-				"UPDATE " + this.table + " SET LAST_ERROR = ? WHERE ID = ?" + AND_PHASE + "= " + MessageRows.WAITING,
-				new SqlParameterValue(Types.VARCHAR, error), id));
+	public Map<Long, String> findErrors(String hub, Collection<Long> ids) {
+		return this.access.read(() -> {
+			Map<Long, String> errors = new HashMap<>();
+			RowsById.query(this.jdbc, "SELECT ID, LAST_ERROR FROM " + this.table, "ID",
+					AND_PHASE + "= " + MessageRows.WAITING, hub, ids,
+					(row) -> errors.put(row.getLong(1), Objects.requireNonNullElse(row.getString(2), "")));
+			return errors;
+		});
+	}
+
+	@Override
+	public void replaceErrors(String hub, Map<Long, String> errors) {
+		List<Object[]> arguments = new ArrayList<>();
+		new TreeMap<>(errors).forEach((id, error) -> arguments
+			.add(new Object[] { new SqlParameterValue(Types.VARCHAR, error.isEmpty() ? null : error), id }));
+		this.access.change(() -> {
+			this.locks.checkMessages(hub, errors.keySet().stream());
+			return this.jdbc.batchUpdate("UPDATE " + this.table + " SET LAST_ERROR = ? WHERE ID = ?" + AND_PHASE + "= "
+					+ MessageRows.WAITING, arguments);
+		});
 	}
 
 	@Override

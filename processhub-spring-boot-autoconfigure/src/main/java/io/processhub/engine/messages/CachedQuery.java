@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.engine.tasks;
+package io.processhub.engine.messages;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -12,7 +12,6 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.WorkflowMessageStore;
@@ -24,7 +23,7 @@ import io.processhub.time.Backoff;
  *
  * @param <T> the type of the result
  */
-final class CachedQuery<T> {
+public final class CachedQuery<T> {
 
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
 
@@ -42,26 +41,27 @@ final class CachedQuery<T> {
 
 	private final Runnable onChange;
 
-	CachedQuery(TaskEnvironment environment, Function<WorkflowMessageStore, T> query, Runnable onChange) {
-		this.context = environment.context();
-		this.table = environment.messages().table();
+	public CachedQuery(HubContext context, MessageTable table, Function<WorkflowMessageStore, T> query,
+			Runnable onChange) {
+		this.context = context;
+		this.table = table;
 		this.query = query;
 		this.onChange = onChange;
-		this.loading = new CoalescingTask(this.context.background(), "Reading the status of tasks", this::load);
+		this.loading = new CoalescingTask(this.context.background(), "Reading the status of messages", this::load);
 	}
 
 	/**
 	 * Return the result, or {@code null} if there has been none since the last
 	 * invalidation.
 	 */
-	@Nullable T get() {
+	public @Nullable T get() {
 		return this.value;
 	}
 
 	/**
 	 * Discard the result, and repeat the query until it succeeds.
 	 */
-	void invalidate() {
+	public void invalidate() {
 		synchronized (this) {
 			this.invalidations++;
 			this.value = null;
@@ -72,7 +72,7 @@ final class CachedQuery<T> {
 	/**
 	 * Repeat the query, and keep the old result in the meantime.
 	 */
-	void refresh() {
+	public void refresh() {
 		this.loading.trigger();
 	}
 
