@@ -65,6 +65,8 @@ class AttemptCancellationTests {
 
 	private final List<TaskContext> contexts = new ArrayList<>();
 
+	private final List<Runnable> handedOver = new ArrayList<>();
+
 	private int concurrency = 1;
 
 	@BeforeEach
@@ -229,6 +231,22 @@ class AttemptCancellationTests {
 		assertThat(this.begun).containsExactly("ignore", "next");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void timedOutCodeOnAnotherExecutorKeepsItsPlaceUntilItEndsOrIsAbandoned(boolean ends) {
+		Member member = this.cluster.join("m1");
+		send(member, QUEUE, "async", "next");
+		this.cluster.advance(TIMEOUT.plusSeconds(5));
+		assertThat(this.contexts).extracting(TaskContext::isCancelled).containsExactly(true);
+		if (ends) {
+			this.handedOver.forEach(Runnable::run);
+		}
+		this.cluster.advance(Duration.ofSeconds(ends ? 1 : 5));
+		assertThat(this.begun).containsExactly("async", "next");
+		assertThat(this.hanging.get(0).isCancelled()).isEqualTo(!ends);
+		assertThat(messages(member, MessageStatus.FAILED).get(0).error()).contains("TimeoutException");
+	}
+
 	@Test
 	void abandonedAttemptsAreBounded() {
 		this.concurrency = 256;
@@ -243,6 +261,10 @@ class AttemptCancellationTests {
 
 	private CompletableFuture<Void> handle(Object message) {
 		this.begun.add(message);
+		if (message.equals("async")) {
+			this.hanging.add(CompletableFuture.supplyAsync(() -> null, this.handedOver::add));
+			return this.hanging.get(0);
+		}
 		if (!List.of("hang", "ignore").contains(message)) {
 			return CompletableFuture.completedFuture(null);
 		}

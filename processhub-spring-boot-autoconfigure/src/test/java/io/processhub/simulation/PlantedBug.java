@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 import io.processhub.annotation.Durability;
 import io.processhub.cluster.Directory;
@@ -450,8 +451,9 @@ enum PlantedBug {
 				@Override
 				ProcessType queueType(TaskType task) {
 					return new TaskType(task.name(), task.argumentType(), task.method(),
-							(argument, context) -> ((CompletableFuture<?>) task.invoker().invoke(argument, context))
-								.copy(),
+							(argument, context) -> Mono
+								.fromFuture((CompletableFuture<?>) task.invoker().invoke(argument, context), true)
+								.toFuture(),
 							task.concurrency(), task.interval(), task.key(), Duration.ofMillis(100))
 						.queueType(Duration.ofMillis(1));
 				}

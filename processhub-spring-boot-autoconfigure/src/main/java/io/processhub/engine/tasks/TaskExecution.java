@@ -57,6 +57,10 @@ final class TaskExecution {
 
 	private boolean commitLost;
 
+	private volatile @Nullable CompletableFuture<?> future;
+
+	private volatile boolean interrupted;
+
 	private final AttemptCancellation cancellation;
 
 	private final TaskTransaction transaction;
@@ -102,6 +106,7 @@ final class TaskExecution {
 	 * Cancel this attempt without counting it, so that the task runs again.
 	 */
 	void interrupt() {
+		this.interrupted = true;
 		this.cancellation.cancel("The task was interrupted");
 	}
 
@@ -197,10 +202,33 @@ final class TaskExecution {
 		}
 		if (returned instanceof CompletionStage<?> stage) {
 			CompletableFuture<?> future = stage.toCompletableFuture();
-			this.cancellation.onCancel(() -> executor.execute(() -> future.cancel(true)));
+			boolean opaque = isOpaque(future);
+			this.future = future;
+			this.cancellation.onCancel(() -> {
+				if (!opaque || this.interrupted || this.result.isDone()) {
+					cancelFuture();
+				}
+			});
 			return future;
 		}
 		return CompletableFuture.completedStage(returned);
+	}
+
+	/**
+	 * Return whether nothing reacts to the cancellation of a future, as with
+	 * {@code supplyAsync}. Cancelling such a future would only hide the end of its code,
+	 * so the attempt keeps its place until the future completes or the attempt is
+	 * abandoned.
+	 */
+	private static boolean isOpaque(CompletableFuture<?> future) {
+		return future.getClass() == CompletableFuture.class && future.getNumberOfDependents() == 0;
+	}
+
+	private void cancelFuture() {
+		CompletableFuture<?> returned = this.future;
+		if (returned != null) {
+			executor().execute(() -> returned.cancel(true));
+		}
 	}
 
 	private void prepareReply(@Nullable Object value) {
@@ -238,6 +266,7 @@ final class TaskExecution {
 						AttemptCancellation.GRACE_PERIOD.toSeconds()),
 					stack);
 			complete(null, stack);
+			cancelFuture();
 		}
 	}
 
