@@ -14,6 +14,9 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntSupplier;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
 /**
  * The share of a connection pool that the transactional tasks of all hubs may use
  * together. A task method that has no connection may exceed the share, so that one slow
@@ -21,6 +24,13 @@ import java.util.function.IntSupplier;
  * application, unless the pool has only one. Thread-safe.
  */
 public final class TaskConnections {
+
+	private static final Log logger = LogFactory.getLog(TaskConnections.class);
+
+	/**
+	 * The smallest pool that serves two task methods and the application at once.
+	 */
+	private static final int MIN_SHARED_POOL = 3;
 
 	private final Map<Borrower, Integer> borrowed = new HashMap<>();
 
@@ -31,6 +41,8 @@ public final class TaskConnections {
 	private final IntSupplier poolSize;
 
 	private int used;
+
+	private boolean warned;
 
 	/**
 	 * Create a share.
@@ -48,6 +60,7 @@ public final class TaskConnections {
 		int available = count(borrower);
 		if (available == 0) {
 			this.waiting.add(borrower);
+			warnIfBlockedByAnother(borrower);
 		}
 		return available;
 	}
@@ -62,6 +75,16 @@ public final class TaskConnections {
 		return Math.max(reserved, share - this.used);
 	}
 
+	private void warnIfBlockedByAnother(Borrower borrower) {
+		if (!this.warned && !this.borrowed.containsKey(borrower) && this.poolSize.getAsInt() < MIN_SHARED_POOL) {
+			this.warned = true;
+			logger
+				.warn(("A transactional task method is waiting for another one, because a pool of size %d has only one connection for tasks. "
+						+ "Increase the size to at least %d, for example with spring.datasource.hikari.maximum-pool-size")
+					.formatted(this.poolSize.getAsInt(), MIN_SHARED_POOL));
+		}
+	}
+
 	/**
 	 * Request a connection without blocking. The permit must be released, even if it is
 	 * never granted.
@@ -70,6 +93,7 @@ public final class TaskConnections {
 		Permit permit = new Permit(borrower);
 		this.pending.add(permit);
 		grantInOrder();
+		warnIfBlockedByAnother(borrower);
 		return permit;
 	}
 

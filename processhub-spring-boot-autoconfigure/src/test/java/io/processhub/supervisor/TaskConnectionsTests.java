@@ -9,8 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,6 +42,16 @@ class TaskConnectionsTests {
 		assertThat(first.permits).isEmpty();
 		second.permits.remove(0).release();
 		assertThat(first.permits).hasSize(1);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void poolThatIsTooSmallForTwoMethodsIsReportedOnce(CapturedOutput output) {
+		TaskConnections share = new TaskConnections(() -> 2);
+		new BusyTask(share);
+		assertThat(output.getAll()).doesNotContain("maximum-pool-size");
+		new BusyTask(share).onAvailable();
+		assertThat(output.getAll()).containsOnlyOnce("maximum-pool-size");
 	}
 
 	@Test
