@@ -6,6 +6,7 @@
 package io.processhub.store.jdbc;
 
 import java.sql.Types;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,6 +62,8 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	private final SettledIds settled;
 
+	private final IncrementalPolls polls;
+
 	private final MessageQueues queues;
 
 	private final IndexedAccess access;
@@ -88,8 +91,8 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	private final JoinedWrites joined;
 
 	JdbcMessageStore(JdbcTemplate jdbc, ReadCommittedTransactions transaction, DataSource applicationDataSource,
-			String table, MessageRows rows, PostgresqlBatches batches, TransactionMarkers markers,
-			JoinedWrites joined) {
+			String table, MessageRows rows, PostgresqlBatches batches, TransactionMarkers markers, JoinedWrites joined,
+			Clock clock) {
 		this.jdbc = jdbc;
 		this.transaction = transaction;
 		this.applicationDataSource = applicationDataSource;
@@ -104,6 +107,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 		this.pauses = new PausedTasks(jdbc, this.access, table);
 		this.locks = transaction.locks();
 		this.settled = new SettledIds(jdbc, table);
+		this.polls = new IncrementalPolls(jdbc, transaction, table, this.settled, clock);
 	}
 
 	@Override
@@ -211,13 +215,15 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public Slice<String> release(String hub, Instant now, int limit) {
-		return this.due.release(hub, now, limit);
+		Slice<String> recipients = this.due.release(hub, now, limit);
+		this.polls.onRequeued(hub, recipients.items());
+		return recipients;
 	}
 
 	@Override
 	public boolean isIdle(String hub, Instant now) {
 		AtomicBoolean idle = new AtomicBoolean();
-		if (this.transaction.isPostgresql()) {
+		if (this.transaction.isPostgresql() && !this.polls.isActive()) {
 			this.transaction.executeSingle(() -> idle.set(this.due.isIdle(hub, now)));
 		}
 		return idle.get();
@@ -230,7 +236,8 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public Slice<QueueHead> heads(String hub, String after, int limit) {
-		return this.access.read(() -> this.queues.heads(hub, after, limit));
+		Supplier<Slice<QueueHead>> scan = () -> this.access.read(() -> this.queues.heads(hub, after, limit));
+		return after.isEmpty() ? this.polls.poll(hub, limit, scan) : scan.get();
 	}
 
 	@Override
@@ -245,7 +252,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public Optional<String> repeat(String hub, long id) {
-		return change(hub, id, () -> {
+		Optional<String> recipient = change(hub, id, () -> {
 			int changed = this.jdbc.update(
 					"UPDATE " + this.table + " SET PHASE = ?, DUE_AT = NULL, ATTEMPTS = 0 WHERE ID = ? AND HUB_ID = ?"
 							+ AND_PHASE + "IN (?, ?)",
@@ -253,6 +260,8 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 			return Optional.ofNullable((changed > 0) ? this.jdbc
 				.queryForObject("SELECT PROCESS_ID FROM " + this.table + " WHERE ID = ?", String.class, id) : null);
 		});
+		this.polls.onRequeued(hub, recipient.stream().toList());
+		return recipient;
 	}
 
 	@Override

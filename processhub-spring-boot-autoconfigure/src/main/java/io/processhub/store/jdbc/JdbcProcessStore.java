@@ -156,7 +156,7 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 		this.joined = new JoinedWrites(dataSource, tablePrefix + "MESSAGE");
 		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states, keys);
 		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, applicationDataSource,
-				tablePrefix + "MESSAGE", this.messageRows, this.batches, this.markers, this.joined);
+				tablePrefix + "MESSAGE", this.messageRows, this.batches, this.markers, this.joined, clock);
 		this.noMessages = noMessages;
 	}
 

@@ -38,6 +38,10 @@ final class SettledIds {
 		this.table = table;
 	}
 
+	long lastCommittedId() {
+		return this.progress.candidate();
+	}
+
 	long advance(long committedId) {
 		if (this.refused) {
 			return 0;

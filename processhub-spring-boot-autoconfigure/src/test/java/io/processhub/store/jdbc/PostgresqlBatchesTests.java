@@ -10,10 +10,13 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -256,6 +259,65 @@ class PostgresqlBatchesTests {
 	}
 
 	@Test
+	void pollDuringABackupSkipsDeletedRowsButRepeatsAWaitingMessage() throws SQLException {
+		this.store.messages().add(HUB, List.of(messageTo("stuck", null)));
+		duringBackup((messages, clock) -> {
+			messages.add(HUB, List.of(message(null)));
+			long before = rowsRead();
+
+			assertThat(poll(messages)).containsExactly("a", "stuck");
+			assertThat(poll(messages)).containsExactly("a", "stuck");
+			assertThat(rowsRead() - before).isLessThan(50);
+		});
+	}
+
+	@Test
+	void pollDuringABackupFindsAMessageThatIsCommittedLate() throws SQLException {
+		duringBackup((messages, clock) -> {
+			try (Connection writer = new DriverManagerDataSource(this.server.url()).getConnection()) {
+				writer.setAutoCommit(false);
+				writer.prepareStatement(
+						"INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, PHASE, NAME, FORMAT, ATTEMPTS, SENT_AT) VALUES ('shop', 'late', 0, '', 1, 0, 0)")
+					.execute();
+				messages.add(HUB, List.of(message(null)));
+				IntStream.range(0, 3).forEach((i) -> assertThat(poll(messages)).containsExactly("a"));
+				writer.commit();
+			}
+			catch (SQLException ex) {
+				throw new IllegalStateException(ex);
+			}
+			assertThat(poll(messages)).containsExactly("a", "late");
+		});
+	}
+
+	@Test
+	void pollDuringABackupFindsOldMessagesThatAreRequeued() throws SQLException {
+		Instant due = Instant.ofEpochSecond(1);
+		this.store.messages()
+			.add(HUB, List.of(messageTo("redriven", due), messageTo("elsewhere", due), messageTo("due", due)));
+		duringBackup((messages, clock) -> {
+			messages.repeat(HUB, 1);
+			this.store.messages().repeat(HUB, 2);
+			messages.release(HUB, due, 10);
+			assertThat(poll(messages)).contains("due", "redriven");
+
+			clock.addAndGet(30_000);
+			assertThat(poll(messages)).containsExactly("due", "elsewhere", "redriven");
+		});
+	}
+
+	@Test
+	void pollDuringABackupReportsABacklogInPages() throws SQLException {
+		duringBackup((messages, clock) -> {
+			messages.add(HUB, Collections.nCopies(10, message(null)));
+			messages.add(HUB, List.of(messageTo("b", null)));
+
+			IntStream.range(0, 2).forEach((i) -> assertThat(messages.heads(HUB, "", 10).more()).isTrue());
+			assertThat(messages.heads(HUB, "a", 10).items()).extracting(QueueHead::processId).containsExactly("b");
+		});
+	}
+
+	@Test
 	void plansFromSmallTablesDoNotScanLargeOnes() {
 		this.jdbc.execute("VACUUM ANALYZE PROCESSHUB_PROCESS, PROCESSHUB_MESSAGE");
 		IntStream.rangeClosed(1, 15).forEach(this::runEachStatement);
@@ -310,6 +372,39 @@ class PostgresqlBatchesTests {
 				List.of(new CompletedMessage(handled.get(0), message("reply"), "a", 0)), reader);
 		this.store.messages().save(HUB, List.of(), reader);
 		assertThat(reader.queue.items()).hasSameSizeAs(waiting());
+	}
+
+	/**
+	 * Run a test with the store and the clock of a second node, while a snapshot retains
+	 * 1,100 deleted messages.
+	 */
+	private void duringBackup(BiConsumer<MessageStore, AtomicLong> test) throws SQLException {
+		AtomicLong millis = new AtomicLong();
+		InstantSource clock = () -> Instant.ofEpochMilli(millis.get());
+		MessageStore messages = new JdbcProcessStore(this.pool, this.pool, "PROCESSHUB_",
+				clock.withZone(ZoneOffset.UTC), null)
+			.messages();
+		try (Connection backup = new DriverManagerDataSource(this.server.url()).getConnection()) {
+			backup.prepareStatement("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1").execute();
+			this.jdbc.execute("DO 'BEGIN FOR I IN 1..1100 LOOP PERFORM TXID_CURRENT(); COMMIT; END LOOP; END'");
+			messages.add(HUB, Collections.nCopies(1100, messageTo("handled", null)));
+			for (int i = 0; i < 2; i++) {
+				millis.addAndGet(3000);
+				poll(messages);
+			}
+			this.jdbc.update("DELETE FROM PROCESSHUB_MESSAGE WHERE PROCESS_ID = 'handled'");
+			poll(messages);
+			test.accept(messages, millis);
+		}
+	}
+
+	private static List<String> poll(MessageStore messages) {
+		return messages.isIdle(HUB, Instant.EPOCH) ? List.of()
+				: messages.heads(HUB, "", 10).items().stream().map(QueueHead::processId).toList();
+	}
+
+	private static NewMessage messageTo(String processId, @Nullable Instant dueAt) {
+		return new NewMessage(processId, null, "Text", new byte[1], Instant.EPOCH, dueAt);
 	}
 
 	private long rowsRead() {
