@@ -68,12 +68,12 @@ public record HubEngineStore(ProcessStore store, Executor executor, @Nullable Me
 	}
 
 	/**
-	 * Return the scheduler for a hub, which follows the clock of the store if there is
-	 * one.
+	 * Return the scheduler that follows the clock of the store, or {@code null} if the
+	 * hub uses its local clock.
 	 */
-	static HubScheduler scheduler(@Nullable HubEngineStore store, HubScheduler local, String hubId) {
+	static @Nullable StoreTime time(@Nullable HubEngineStore store, HubScheduler local, String hubId) {
 		InstantSource clock = (store != null && !local.isManual()) ? store.store().clock() : null;
-		return (store != null && clock != null) ? new StoreTime(local, hubId, clock, store.executor()) : local;
+		return (store != null && clock != null) ? new StoreTime(local, hubId, clock, store.executor()) : null;
 	}
 
 	static MemberListStore requireMemberLists(@Nullable HubEngineStore store) {

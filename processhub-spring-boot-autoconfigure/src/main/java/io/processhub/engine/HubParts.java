@@ -40,6 +40,7 @@ import io.processhub.engine.control.ProcessReset;
 import io.processhub.engine.control.ReminderActivator;
 import io.processhub.engine.database.StoreAccess;
 import io.processhub.engine.database.StoreReachability;
+import io.processhub.engine.database.StoreTime;
 import io.processhub.engine.events.History;
 import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.events.MembershipLog;
@@ -264,6 +265,10 @@ final class HubParts {
 
 	final StoreAccess store;
 
+	final NodeReadiness readiness = new HubReadiness();
+
+	final @Nullable StoreTime storeTime;
+
 	final StoreReachability storeReachability;
 
 	final StateInfoLookup savedStates;
@@ -326,10 +331,10 @@ final class HubParts {
 		this.strategies = strategies;
 		this.ports = ports;
 		this.hooks = hooks;
+		this.storeTime = HubEngineStore.time(ports.store(), ports.scheduler(), settings.hubId());
 		this.context = new HubContext(settings.hubId(), localNode, types, settings.deadlockRecoveryTimeout(),
-				HubEngineStore.scheduler(ports.store(), ports.scheduler(), settings.hubId()), ports.background(),
-				ports.random());
-		NodeReadiness readiness = new HubReadiness();
+				(this.storeTime != null) ? this.storeTime : ports.scheduler(), ports.background(), ports.random());
+		NodeReadiness readiness = this.readiness;
 		HubListener listener = new HubListener(this, verifier);
 		this.trigger = new ReconcileTrigger(this.context, this::reconcile, this::lookForOrphans);
 		this.busy = new BusyIds();

@@ -186,6 +186,9 @@ final class NodeSession {
 				this.hub.due.start();
 				this.hub.expiry.start();
 				this.hub.orphanedRows.start();
+				if (this.hub.storeTime != null) {
+					this.hub.storeTime.start(this.hub.context, this.hub.readiness);
+				}
 				this.hub.storeReachability.start();
 				if (this.hub.durable != null) {
 					this.hub.durable.start();
@@ -200,7 +203,8 @@ final class NodeSession {
 	}
 
 	private CompletionStage<Boolean> readStoreClock() {
-		return (this.hub.context.scheduler() instanceof StoreTime time)
+		StoreTime time = this.hub.storeTime;
+		return (time != null)
 				? this.startup.attempt("the time of the database",
 						time.refresh().handleAsync((read, failure) -> true, this.hub.context.background()))
 				: CompletableFuture.completedStage(true);

@@ -13,7 +13,6 @@ import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ScriptException;
@@ -26,6 +25,7 @@ import io.processhub.cluster.NodeTable;
 import io.processhub.context.HubConfigurationException;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.StartupWatchdog;
+import io.processhub.store.jdbc.CurrentTimeSql;
 
 /**
  * Creates, checks and opens the node table and the table of member lists, each only when
@@ -107,15 +107,15 @@ final class ClusterTables implements MemberListProvider, AutoCloseable {
 	}
 
 	private DatabaseClock clock(String feature) {
-		String product = this.jdbc
-			.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName());
-		DatabaseClock clock = DatabaseClock.of(DatabaseDriver.fromProductName(product));
-		if (clock == null) {
+		String now = CurrentTimeSql.of(this.jdbc);
+		if (now == null) {
+			String product = this.jdbc
+				.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName());
 			throw new HubConfigurationException("",
 					"The database is %s, which %s does not support.".formatted(product, feature),
 					"Use PostgreSQL, MariaDB, MySQL or H2, or choose another discovery and another quorum strategy.");
 		}
-		return clock;
+		return new DatabaseClock(now);
 	}
 
 	private void createIfMissing(String table, String columns, String feature) {

@@ -5,12 +5,6 @@
 
 package io.processhub.autoconfigure.store;
 
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.boot.jdbc.DatabaseDriver;
-
-import io.processhub.store.jdbc.CurrentTimeSql;
-
 /**
  * SQL expressions for heartbeats by the clock of the database.
  *
@@ -18,17 +12,6 @@ import io.processhub.store.jdbc.CurrentTimeSql;
  * within a statement and independent of the time zone of the session
  */
 record DatabaseClock(String now) {
-
-	/**
-	 * Return the clock of a database, or {@code null} if the database is not supported.
-	 */
-	static @Nullable DatabaseClock of(DatabaseDriver database) {
-		return switch (database) {
-			case POSTGRESQL, H2 -> new DatabaseClock(CurrentTimeSql.POSTGRESQL);
-			case MARIADB, MYSQL -> new DatabaseClock(CurrentTimeSql.MYSQL);
-			default -> null;
-		};
-	}
 
 	/**
 	 * Return the assignment that renews a heartbeat. The value always changes, because

@@ -144,10 +144,6 @@ public final class StoreReachability {
 	 * Watch the store until the hub stops.
 	 */
 	public void start() {
-		if (this.context.scheduler() instanceof StoreTime time) {
-			new PeriodicTask(this.context, this.readiness, "read the clock of its process store", time::refresh)
-				.start(INTERVAL);
-		}
 		if (!this.storedTypes.isEmpty()) {
 			new PeriodicTask(this.context, this.readiness, "check its process store", this::check).start(INTERVAL);
 		}

@@ -17,6 +17,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
+import io.processhub.engine.support.PeriodicTask;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
@@ -57,6 +60,14 @@ public final class StoreTime implements HubScheduler {
 		this.hubId = hubId;
 		this.store = store;
 		this.executor = executor;
+	}
+
+	/**
+	 * Keep the measurement valid until the hub stops.
+	 */
+	public void start(HubContext context, NodeReadiness readiness) {
+		new PeriodicTask(context, readiness, "read the clock of its process store", this::refresh)
+			.start(Duration.ofSeconds(1));
 	}
 
 	/**

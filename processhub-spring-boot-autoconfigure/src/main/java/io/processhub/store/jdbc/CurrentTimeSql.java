@@ -8,6 +8,7 @@ package io.processhub.store.jdbc;
 import java.time.Instant;
 import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -21,15 +22,28 @@ public final class CurrentTimeSql {
 	/**
 	 * The expression for PostgreSQL and H2.
 	 */
-	public static final String POSTGRESQL = "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000 AS BIGINT)";
+	private static final String POSTGRESQL = "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000 AS BIGINT)";
 
 	/**
 	 * The expression for MySQL and MariaDB. {@code UNIX_TIMESTAMP(NOW(3))} would be
 	 * ambiguous when daylight saving time ends.
 	 */
-	public static final String MYSQL = "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000)";
+	private static final String MYSQL = "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000)";
 
 	private CurrentTimeSql() {
+	}
+
+	/**
+	 * Return the expression for a database.
+	 * @param jdbc the template for the database
+	 * @return the expression, or {@code null} if the database is not supported
+	 */
+	public static @Nullable String of(JdbcTemplate jdbc) {
+		return switch (Dialect.of(jdbc)) {
+			case POSTGRESQL, H2 -> POSTGRESQL;
+			case MYSQL, MARIADB -> MYSQL;
+			case OTHER -> null;
+		};
 	}
 
 	/**
@@ -37,11 +51,10 @@ public final class CurrentTimeSql {
 	 * @throws UnsupportedOperationException if the database is not supported
 	 */
 	static Instant query(JdbcTemplate jdbc) {
-		String expression = switch (Dialect.of(jdbc)) {
-			case POSTGRESQL, H2 -> POSTGRESQL;
-			case MYSQL, MARIADB -> MYSQL;
-			case OTHER -> throw new UnsupportedOperationException("The clock of this database cannot be read");
-		};
+		String expression = of(jdbc);
+		if (expression == null) {
+			throw new UnsupportedOperationException("The clock of this database cannot be read");
+		}
 		return Instant.ofEpochMilli(Objects.requireNonNull(jdbc.queryForObject("SELECT " + expression, Long.class)));
 	}
 
