@@ -69,6 +69,18 @@ class TaskReadTests {
 		assertThat(this.queries).hasSizeBetween(1, 10);
 	}
 
+	@Test
+	void queuesBeyondTheLimitOfConcurrentStartsDoNotWaitForAPoll() {
+		Member member = this.cluster.join("m1");
+		this.cluster.heldUp = true;
+		IntStream.range(0, 2100).forEach((key) -> member.hub.submit("key" + key));
+		this.cluster.run();
+		this.cluster.release();
+		this.cluster.run();
+
+		assertThat(this.handled.size()).isEqualTo(2100);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "0", "1" })
 	void readsSkipHandledTasksButFindAnOldOneThatIsRedriven(int node) {

@@ -73,6 +73,8 @@ public final class MessageNotifier {
 	 */
 	private final Map<String, Map<String, Boolean>> startingByType = new ConcurrentHashMap<>();
 
+	private final DeferredStarts deferred = new DeferredStarts();
+
 	private final Set<String> unstartable = ConcurrentHashMap.newKeySet();
 
 	private final RateLimitedLog warnings;
@@ -220,11 +222,20 @@ public final class MessageNotifier {
 
 	private CompletionStage<?> start(String id, boolean mayHaveOutcome) {
 		ProcessSpec spec = this.context.onDemand(id);
-		Map<String, Boolean> starting = this.startingByType.computeIfAbsent((spec != null) ? spec.type() : "",
-				(type) -> new ConcurrentHashMap<>());
+		String type = (spec != null) ? spec.type() : "";
+		Map<String, Boolean> starting = this.startingByType.computeIfAbsent(type, (key) -> new ConcurrentHashMap<>());
 		boolean examine = mayHaveOutcome && this.registry.get(id) == null && this.absent.mayBeRequester(id);
-		if ((spec == null && !examine) || !this.readiness.mayAct() || this.unstartable.contains(id)
-				|| starting.size() >= MAX_STARTING_PER_TYPE || starting.merge(id, false, (before, ignored) -> true)) {
+		if ((spec == null && !examine) || !this.readiness.mayAct() || this.unstartable.contains(id)) {
+			return CompletableFuture.completedStage(null);
+		}
+		if (starting.size() >= MAX_STARTING_PER_TYPE) {
+			if (!mayHaveOutcome) {
+				this.deferred.add(type, id);
+			}
+			return CompletableFuture.completedStage(null);
+		}
+		this.deferred.remove(type, id);
+		if (starting.merge(id, false, (before, ignored) -> true)) {
 			return CompletableFuture.completedStage(null);
 		}
 		CompletionStage<Boolean> wanted = examine ? this.absent.examine(id) : CompletableFuture.completedStage(true);
@@ -239,6 +250,9 @@ public final class MessageNotifier {
 							.formatted(id, this.context.hubId(), ErrorText.withRoot(FailureCode.unwrap(failure))));
 				}
 				boolean again = Boolean.TRUE.equals(starting.remove(id));
+				// A deferred message no longer counts as just sent, because another node
+				// may have delivered it
+				this.deferred.poll(type).ifPresent(this::notifyRecipients);
 				if (record != null) {
 					notifyNode(record.node(), List.of(new QueueHead(id, 0)));
 				}
