@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * An open request of a process, without its content. The requests of a fan-out share one
- * summary, which has no id and no recipient.
+ * An open request of a process, without its content. The requests of a large fan-out
+ * share one summary, which has no id and no recipient.
  *
  * @param id the id of the request
  * @param name the class name of the request, without the package

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageSerializationException;
 import io.processhub.directory.ProcessRecord;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.routing.RoutedMessage;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -147,11 +146,6 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	@Override
 	public Object stream(StreamCall call, StreamSource source) {
 		return this.hub.outlets.open(call, source);
-	}
-
-	@Override
-	public boolean supportsNumberedRequests() {
-		return this.hub.nodes.cluster().protocol() >= Protocol.REQUEST_OUTCOMES;
 	}
 
 	@Override

@@ -19,8 +19,8 @@ import io.processhub.wire.WireWriter;
  * The open requests that a snapshot records only by number. The number is the last 62
  * bits of the id, and a process counts it up. The first number is random, so that a
  * process does not accept the outcomes of an earlier process with the same id. The other
- * bits of each id are random too, so that no idempotency key is reused after the database
- * has been restored.
+ * bits of an id never derive from a snapshot, so that no idempotency key is reused after
+ * the database has been restored.
  *
  * @param since when the first of the requests was made, which may be closed already
  * @param next the number of the next request, or 0 if it is not known
@@ -46,10 +46,10 @@ record NumberedRequests(Instant since, long next, NumberSet open, NumberSet fail
 				NumberSet.readFrom(reader), NumberSet.readFrom(reader));
 	}
 
-	String nextId(UUID random, @Nullable String previousId) {
+	UUID nextId(UUID random, @Nullable String previousId) {
 		long low = random.getLeastSignificantBits();
 		long number = (this.next != 0) ? this.next : (previousId != null) ? numberOf(previousId) + 1 : low;
-		return new UUID(random.getMostSignificantBits(), (low & ~NUMBER_BITS) | (number & NUMBER_BITS)).toString();
+		return new UUID(random.getMostSignificantBits(), (low & ~NUMBER_BITS) | (number & NUMBER_BITS));
 	}
 
 	@Nullable OpenRequest find(String id) {

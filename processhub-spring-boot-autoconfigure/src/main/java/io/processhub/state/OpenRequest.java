@@ -61,6 +61,10 @@ public record OpenRequest(String id, String name, String recipient, Instant sent
 		return new OpenRequest(this.id, this.name, this.recipient, this.sentAt, true);
 	}
 
+	OpenRequest withSentAt(Instant time) {
+		return new OpenRequest(this.id, this.name, this.recipient, time, this.failureReported);
+	}
+
 	String reminderName() {
 		return PREFIX + this.id;
 	}

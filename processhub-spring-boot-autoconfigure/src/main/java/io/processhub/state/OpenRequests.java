@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The open requests of a process. They are persisted as reminders that never fire, and
  * are therefore committed and rolled back with the state, and end with their process.
+ * Immutable.
  * <p>
  * A request is either <em>listed</em>, with a reminder that has its details, or
- * {@linkplain NumberedRequests numbered}. Release {@code 841127b0} understands only
- * listed requests, so a process keeps them listed in memory as long as they fit, and
- * writes {@linkplain #compact() compact} copies while it is running.
- *
- * @param reminders all reminders of the process
+ * {@linkplain NumberedRequests numbered}. Release {@code 841127b0} discards the outcome
+ * of a request that is not listed, and may read any snapshot after a crash and a
+ * rollback. Requests are therefore numbered only if they exceed the capacity of that
+ * release.
  */
-public record OpenRequests(Reminders reminders) {
+public final class OpenRequests {
 
 	/**
 	 * The maximum number of open requests of a process.
@@ -33,21 +33,45 @@ public record OpenRequests(Reminders reminders) {
 	public static final int CAPACITY = 100_000;
 
 	/**
-	 * The maximum number of listed requests in a compact snapshot.
+	 * The number of reminders from which each request is made to resemble the previous
+	 * one. Every save contains the whole list, which PostgreSQL then compresses to a few
+	 * bytes for each request.
 	 */
-	public static final int MAX_LISTED = 32;
+	private static final int LONG_LIST = 32;
 
-	public int count() {
-		return listedCount() + numbered().open().size();
+	private final Reminders reminders;
+
+	private final NumberedRequests numbered;
+
+	public OpenRequests(Reminders reminders) {
+		this(reminders, NumberedRequests.of(reminders));
 	}
 
-	private int listedCount() {
-		return (int) this.reminders.byName().keySet().stream().filter(OpenRequest::isReminderName).count();
+	private OpenRequests(Reminders reminders, NumberedRequests numbered) {
+		this.reminders = reminders;
+		this.numbered = numbered;
+	}
+
+	/**
+	 * Return all reminders of the process.
+	 */
+	public Reminders reminders() {
+		return this.reminders;
+	}
+
+	public int count() {
+		return (int) this.reminders.byName().keySet().stream().filter(OpenRequest::isReminderName).count()
+				+ this.numbered.open().size();
+	}
+
+	public boolean isFull() {
+		// The first condition avoids a scan of the reminders
+		return this.reminders.byName().size() + this.numbered.open().size() >= CAPACITY && count() >= CAPACITY;
 	}
 
 	public @Nullable OpenRequest find(String id) {
 		OpenRequest listed = OpenRequest.find(this.reminders, id);
-		return (listed != null || !this.reminders.hasNumberedRequests()) ? listed : numbered().find(id);
+		return (listed != null || !this.reminders.hasNumberedRequests()) ? listed : this.numbered.find(id);
 	}
 
 	/**
@@ -58,9 +82,8 @@ public record OpenRequests(Reminders reminders) {
 		List<OpenRequest> all = new ArrayList<>(OpenRequest.listed(this.reminders));
 		all.sort(Comparator.comparing(OpenRequest::sentAt));
 		if (this.reminders.hasNumberedRequests()) {
-			NumberedRequests numbered = numbered();
-			all.add(new OpenRequest("", numbered.open().size() + " in a fan-out", "", numbered.since(),
-					numbered.failureReported().size() > 0));
+			all.add(new OpenRequest("", this.numbered.open().size() + " in a fan-out", "", this.numbered.since(),
+					this.numbered.failureReported().size() > 0));
 		}
 		return all;
 	}
@@ -70,48 +93,69 @@ public record OpenRequests(Reminders reminders) {
 	 * @param previousId the id of the latest request of the process, if it is known
 	 */
 	public String nextId(UUID random, @Nullable String previousId) {
-		return numbered().nextId(random, previousId);
-	}
-
-	/**
-	 * Return the reminders with a new request.
-	 */
-	public Reminders add(OpenRequest request) {
-		if (!this.reminders.hasNumberedRequests()) {
-			return update(request, true);
+		UUID id = this.numbered.nextId(random, previousId);
+		OpenRequest previous = findInLongList(previousId);
+		if (previous == null) {
+			return id.toString();
 		}
-		NumberedRequests numbered = numbered().after(request);
-		return (numbered.open().size() >= Reminders.CAPACITY) ? numbered.with(request, true).saveTo(this.reminders)
-				: numbered.saveTo(this.reminders).with(request.reminderName(), request.toReminder());
+		// Mirror the change of the number in the first digits, so that the ids stay
+		// distinct
+		// if an application truncates them for another system
+		UUID before = UUID.fromString(previous.id());
+		long mirrored = (long) Integer
+			.reverse((int) (before.getLeastSignificantBits() ^ id.getLeastSignificantBits())) << Integer.SIZE;
+		return new UUID(before.getMostSignificantBits() ^ mirrored, id.getLeastSignificantBits()).toString();
+	}
+
+	private @Nullable OpenRequest findInLongList(@Nullable String id) {
+		return (id != null && this.reminders.byName().size() >= LONG_LIST) ? OpenRequest.find(this.reminders, id)
+				: null;
 	}
 
 	/**
-	 * Return the reminders in which a request is changed, closed or reopened.
+	 * Return a copy with a new request. In a long list, the requests of one second share
+	 * their time.
+	 * @param previousId the id of the latest request of the process, if it is known
 	 */
-	public Reminders update(OpenRequest request, boolean open) {
-		NumberedRequests numbered = numbered();
-		return (numbered.find(request.id()) != null) ? numbered.with(request, open).saveTo(this.reminders)
-				: this.reminders.with(request.reminderName(), open ? request.toReminder() : null);
+	public OpenRequests add(OpenRequest request, @Nullable String previousId) {
+		if (this.numbered.open().size() >= Reminders.CAPACITY) {
+			return with(this.numbered.after(request).with(request, true));
+		}
+		OpenRequest previous = findInLongList(previousId);
+		OpenRequest listed = (previous != null
+				&& previous.sentAt().getEpochSecond() == request.sentAt().getEpochSecond())
+						? request.withSentAt(previous.sentAt()) : request;
+		OpenRequests counted = this.reminders.hasNumberedRequests() ? with(this.numbered.after(request)) : this;
+		return counted.update(listed, true);
 	}
 
 	/**
-	 * Return the reminders with all requests numbered, or the same object if they list
-	 * only a few.
+	 * Return a copy in which a request is changed, closed or reopened.
 	 */
-	public Reminders compact() {
-		return (this.reminders.byName().size() > MAX_LISTED && listedCount() > MAX_LISTED) ? numberAll()
-				: this.reminders;
+	public OpenRequests update(OpenRequest request, boolean open) {
+		return (this.numbered.find(request.id()) != null) ? with(this.numbered.with(request, open))
+				: withReminders(this.reminders.with(request.reminderName(), open ? request.toReminder() : null));
+	}
+
+	private OpenRequests with(NumberedRequests changed) {
+		Reminders saved = changed.saveTo(this.reminders);
+		return saved.hasNumberedRequests() ? new OpenRequests(saved, changed) : new OpenRequests(saved);
+	}
+
+	/**
+	 * Return the requests in the given reminders. The numbered requests are decoded only
+	 * if they have changed.
+	 */
+	public OpenRequests withReminders(Reminders changed) {
+		return (changed.get(NumberedRequests.REMINDER_NAME) == this.reminders.get(NumberedRequests.REMINDER_NAME))
+				? new OpenRequests(changed, this.numbered) : new OpenRequests(changed);
 	}
 
 	Reminders numberAll() {
 		List<OpenRequest> listed = OpenRequest.listed(this.reminders);
 		Map<String, Reminder> others = new LinkedHashMap<>(this.reminders.byName());
 		others.keySet().removeIf(OpenRequest::isReminderName);
-		return numbered().withAll(listed).saveTo(new Reminders(others));
-	}
-
-	private NumberedRequests numbered() {
-		return NumberedRequests.of(this.reminders);
+		return this.numbered.withAll(listed).saveTo(new Reminders(others));
 	}
 
 }

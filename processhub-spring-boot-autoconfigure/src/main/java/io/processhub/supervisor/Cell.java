@@ -207,9 +207,6 @@ final class Cell extends StoppableCell {
 		if (phase() == Phase.BEHIND || looping) {
 			return Work.NONE;
 		}
-		if (isDeactivating()) {
-			persistence().onDeactivating();
-		}
 		if (isEnding() && (stopReason() != StopReason.SHUTDOWN || !isUnsaved(running))) {
 			return Work.STOP;
 		}

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.state.OpenRequest;
-import io.processhub.state.OpenRequests;
 import io.processhub.state.PendingMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.supervisor.handler.HandlerMethod;
@@ -134,7 +133,7 @@ public final class DurableDelivery implements Envelope {
 			return false;
 		}
 		synchronized (cell) {
-			this.request = correlation.claimable() ? new OpenRequests(cell.reminders()).find(correlation.requestId())
+			this.request = correlation.claimable() ? cell.reminderScheduler().requests().find(correlation.requestId())
 					: null;
 		}
 		return this.request == null || (this.request.failureReported() && !correlation.reply());
@@ -167,9 +166,7 @@ public final class DurableDelivery implements Envelope {
 	private void updateRequest(Cell cell, @Nullable OpenRequest next) {
 		if (this.request != null) {
 			synchronized (cell) {
-				cell.reminderScheduler()
-					.change(new OpenRequests(cell.reminders()).update((next != null) ? next : this.request,
-							next != null));
+				cell.reminderScheduler().updateRequest((next != null) ? next : this.request, next != null);
 			}
 		}
 	}

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.process.When;
+import io.processhub.state.OpenRequest;
 import io.processhub.state.OpenRequests;
 import io.processhub.state.Reminder;
 import io.processhub.state.Reminders;
@@ -52,6 +53,11 @@ final class ReminderScheduler implements Runnable {
 	private @Nullable Cancellable timer;
 
 	private long timerDueAt = Long.MAX_VALUE;
+
+	/**
+	 * The requests as they were last decoded from the reminders.
+	 */
+	private @Nullable OpenRequests requests;
 
 	private @Nullable String lastRequestId;
 
@@ -119,8 +125,7 @@ final class ReminderScheduler implements Runnable {
 		return due;
 	}
 
-	// The caller of reminders(), restore(), change(), start(), close() and markDequeued()
-	// must hold the cell's monitor
+	// The caller of the following methods, except for run(), must hold the cell's monitor
 
 	Reminders reminders() {
 		return this.reminders;
@@ -143,14 +148,30 @@ final class ReminderScheduler implements Runnable {
 		change(this.reminders.with(name, reminder));
 	}
 
-	void change(Reminders changed) {
+	private void change(Reminders changed) {
 		this.reminders = changed;
 		this.cell.persistence().onRemindersChanged();
 	}
 
+	OpenRequests requests() {
+		this.requests = (this.requests != null) ? this.requests.withReminders(this.reminders)
+				: new OpenRequests(this.reminders);
+		return this.requests;
+	}
+
 	String nextRequestId(UUID random) {
-		this.lastRequestId = new OpenRequests(this.reminders).nextId(random, this.lastRequestId);
-		return this.lastRequestId;
+		return requests().nextId(random, this.lastRequestId);
+	}
+
+	void addRequest(OpenRequest request) {
+		this.requests = requests().add(request, this.lastRequestId);
+		this.lastRequestId = request.id();
+		change(this.requests.reminders());
+	}
+
+	void updateRequest(OpenRequest request, boolean open) {
+		this.requests = requests().update(request, open);
+		change(this.requests.reminders());
 	}
 
 	/**

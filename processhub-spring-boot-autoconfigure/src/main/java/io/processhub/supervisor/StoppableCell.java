@@ -78,18 +78,6 @@ abstract sealed class StoppableCell extends CellProcess permits Cell {
 		return stopReason() == StopReason.STOPPED;
 	}
 
-	/**
-	 * Return whether the process is about to be passivated, moved or shut down.
-	 */
-	boolean isDeactivating() {
-		return this.suspendBatch != null || stopReason() == StopReason.SHUTDOWN;
-	}
-
-	@Override
-	public boolean needsListedRequests() {
-		return isDeactivating() || !this.context.listener.supportsNumberedRequests();
-	}
-
 	@Nullable StopReason stopReason() {
 		return (this.stopRequest != null) ? this.stopRequest.reason() : null;
 	}

@@ -131,7 +131,7 @@ public final class StoredSender {
 	public String nextRequestId(UUID random) {
 		Cell cell = this.instance.cell();
 		synchronized (cell) {
-			if (new OpenRequests(cell.reminders()).count() < OpenRequests.CAPACITY) {
+			if (!cell.reminderScheduler().requests().isFull()) {
 				return cell.reminderScheduler().nextRequestId(random);
 			}
 		}
@@ -146,7 +146,7 @@ public final class StoredSender {
 	public void open(OpenRequest request) {
 		Cell cell = this.instance.cell();
 		synchronized (cell) {
-			cell.reminderScheduler().change(new OpenRequests(cell.reminders()).add(request));
+			cell.reminderScheduler().addRequest(request);
 		}
 	}
 

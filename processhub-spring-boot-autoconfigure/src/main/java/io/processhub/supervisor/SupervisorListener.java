@@ -82,13 +82,6 @@ public interface SupervisorListener {
 	}
 
 	/**
-	 * Return whether all nodes can run a process whose open requests are numbered.
-	 */
-	default boolean supportsNumberedRequests() {
-		return true;
-	}
-
-	/**
 	 * Send a durable request, which is committed with the state of the requester.
 	 * @param recipient the id of a process, or {@code null} if the message is a task
 	 */

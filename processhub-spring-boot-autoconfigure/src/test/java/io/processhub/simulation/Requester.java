@@ -8,6 +8,7 @@ package io.processhub.simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import io.processhub.annotation.OnFailure;
 import io.processhub.annotation.OnMessage;
@@ -16,7 +17,6 @@ import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
 import io.processhub.process.RequestFailure;
-import io.processhub.state.OpenRequests;
 
 /**
  * A stored process that makes requests, and keeps them and their outcomes in its state.
@@ -26,6 +26,10 @@ import io.processhub.state.OpenRequests;
 final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecycle {
 
 	static final String TYPE = "requester";
+
+	private static final int FILLERS = 32;
+
+	private static final int MAX_REMINDERS = 1000;
 
 	private final List<Step> steps = new ArrayList<>();
 
@@ -53,16 +57,27 @@ final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecy
 
 	@OnMessage
 	void order(Integer count, ProcessContext context) {
-		if (context.id().endsWith("-0")) {
-			// Make so many requests that the snapshots have only their numbers
-			for (int i = 0; i < OpenRequests.MAX_LISTED; i++) {
-				context.request(Responder.TYPE + "-0", "filler");
-			}
+		boolean fanOut = context.id().endsWith("-0");
+		for (int i = 0; fanOut && i < FILLERS; i++) {
+			context.request(Responder.TYPE + "-0", "filler");
 		}
 		for (int i = 0; i < count; i++) {
 			request(context);
 		}
+		if (fanOut && this.steps.size() == count) {
+			numberRequests(context);
+		}
 		finish(context);
+	}
+
+	/**
+	 * Displace the open requests from the reminders, so that the snapshots have only
+	 * their numbers. A real fan-out of that size would dominate the run.
+	 */
+	private void numberRequests(ProcessContext context) {
+		List<String> names = IntStream.range(FILLERS, MAX_REMINDERS).mapToObj(String::valueOf).toList();
+		names.forEach((name) -> context.remind(name, Duration.ofDays(1), 0));
+		names.forEach(context::cancelReminder);
 	}
 
 	@OnReply

@@ -5,12 +5,16 @@
 
 package io.processhub.state;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.zip.DeflaterOutputStream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -22,7 +26,7 @@ import io.processhub.store.StoredState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the numbered requests of {@link OpenRequests}.
+ * Tests for {@link OpenRequests}.
  */
 class OpenRequestsTests {
 
@@ -40,7 +44,7 @@ class OpenRequestsTests {
 
 	@Test
 	void requestsAreClosedInAnyOrder() {
-		List<OpenRequest> all = open(1000);
+		List<OpenRequest> all = open(Reminders.CAPACITY + 1);
 		Collections.shuffle(all, this.random);
 		while (!all.isEmpty()) {
 			assertThat(this.requests.count()).isEqualTo(all.size());
@@ -69,7 +73,7 @@ class OpenRequestsTests {
 	void storedVersionIsRaisedOnlyWhileNumberedRequestsAreOpen(boolean hasState) {
 		EncodedState state = hasState ? new EncodedState(EncodedState.Encoding.JSON, 2026010101, new byte[] { '7' })
 				: null;
-		List<OpenRequest> all = open(OpenRequests.MAX_LISTED + 1);
+		List<OpenRequest> all = open(Reminders.CAPACITY + 1);
 		StoredState columns = columns(state);
 		assertThat(columns.version()).isEqualTo(Integer.MAX_VALUE);
 		assertThat(columns.state()).isNotNull();
@@ -81,20 +85,42 @@ class OpenRequestsTests {
 		assertThat(columns(state).version()).isEqualTo(hasState ? 2026010101 : 1);
 	}
 
+	@Test
+	void longListIsCompressible() throws IOException {
+		open(Reminders.CAPACITY, 1);
+		ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+		try (OutputStream out = new DeflaterOutputStream(compressed)) {
+			out.write(columns(null).calls());
+		}
+		assertThat(this.requests.summary()).hasSize(Reminders.CAPACITY);
+		assertThat(compressed.size()).isLessThan(6 * Reminders.CAPACITY);
+	}
+
+	@Test
+	void idsInALongListDifferAtBothEnds() {
+		List<OpenRequest> all = open(Reminders.CAPACITY);
+		assertThat(all).extracting((request) -> request.id().substring(0, 8)).doesNotHaveDuplicates();
+		assertThat(all).extracting((request) -> request.id().substring(28)).doesNotHaveDuplicates();
+	}
+
 	private List<OpenRequest> open(int count) {
+		return open(count, 0);
+	}
+
+	private List<OpenRequest> open(int count, long intervalMillis) {
 		List<OpenRequest> opened = new ArrayList<>();
 		for (int i = 0; i < count; i++) {
-			String id = this.requests.nextId(new UUID(this.random.nextLong(), this.random.nextLong()),
-					(i > 0) ? opened.get(i - 1).id() : null);
-			opened.add(new OpenRequest(id, "", "", Instant.EPOCH, false));
-			this.requests = new OpenRequests(this.requests.add(opened.get(i)));
+			String previousId = (i > 0) ? opened.get(i - 1).id() : null;
+			String id = this.requests
+				.nextId(new UUID(this.random.nextLong(), (this.random.nextLong() >>> 2) | Long.MIN_VALUE), previousId);
+			opened.add(new OpenRequest(id, "", "", Instant.ofEpochMilli(i * intervalMillis), false));
+			this.requests = this.requests.add(opened.get(i), previousId);
 		}
-		this.requests = new OpenRequests(this.requests.compact());
 		return opened;
 	}
 
 	private void update(OpenRequest request, boolean open) {
-		this.requests = new OpenRequests(this.requests.update(request, open));
+		this.requests = new OpenRequests(this.requests.update(request, open).reminders());
 	}
 
 	private StoredState columns(@Nullable EncodedState state) {

@@ -133,12 +133,9 @@ class RequestOutcomeTests extends AbstractWorkflowTests {
 	}
 
 	@Test
-	void fanOutHasASmallSnapshotWhileItsRequesterRunsAndIsListedOnPassivation() {
-		ask(REQUESTER, (context) -> IntStream.range(0, 100).forEach((i) -> context.request("missing", "a")));
-		assertThat(openRequests().count()).isEqualTo(100);
-		assertThat(this.store.state(this.hub.hubId(), REQUESTER).calls()).hasSizeLessThan(250);
-		advance(100);
-		assertThat(openRequests().summary()).hasSize(100).extracting(OpenRequest::recipient).containsOnly("missing");
+	void fanOutWithinTheLimitOfTheEarlierReleaseIsSavedInItsFormat() {
+		ask(REQUESTER, (context) -> IntStream.range(0, 1000).forEach((i) -> context.request("missing", "a")));
+		assertThat(openRequests().summary()).hasSize(1000).extracting(OpenRequest::recipient).containsOnly("missing");
 		assertThat(this.store.state(this.hub.hubId(), REQUESTER).version()).isOne();
 	}
 

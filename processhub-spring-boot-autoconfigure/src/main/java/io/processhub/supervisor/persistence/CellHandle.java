@@ -61,12 +61,6 @@ public interface CellHandle {
 	boolean isOnCallersThread();
 
 	/**
-	 * Return whether a node that understands only listed requests may be the next to read
-	 * the snapshot. Called under the monitor.
-	 */
-	boolean needsListedRequests();
-
-	/**
 	 * Return whether a stop has been requested. Called under the monitor.
 	 */
 	boolean isEnding();

@@ -111,7 +111,7 @@ final class ExplicitCheckpoint {
 		if (committing && !this.updatesProjection) {
 			transaction.beforeLastWrite();
 		}
-		transaction.write(this.cell.id(), this.persistence.assignment(), this.persistence.compact(snapshot));
+		transaction.write(this.cell.id(), this.persistence.assignment(), snapshot);
 		this.written = snapshot;
 		this.persistence.onOwnershipConfirmed();
 		// Update the projection second, because all transactions lock the row of the

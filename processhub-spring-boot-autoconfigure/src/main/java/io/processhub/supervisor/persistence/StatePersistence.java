@@ -299,13 +299,6 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Called under the monitor, possibly several times, before the process is passivated,
-	 * moved or shut down.
-	 */
-	public void onDeactivating() {
-	}
-
-	/**
 	 * Return whether {@link #flush} has to be called before the next message.
 	 */
 	public boolean isFlushDue() {

@@ -16,10 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
-import io.processhub.state.OpenRequests;
 import io.processhub.state.PendingMessage;
 import io.processhub.state.Projection;
-import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
@@ -57,12 +55,6 @@ public final class StoreCommits {
 	private volatile boolean outcomeUnknown;
 
 	private volatile boolean atomicityRequested;
-
-	/**
-	 * Whether the store may have only the numbers of requests that are listed in memory.
-	 * Guarded by the monitor of the cell.
-	 */
-	private boolean compacted;
 
 	private final @Nullable ProjectedState projected;
 
@@ -145,32 +137,6 @@ public final class StoreCommits {
 		synchronized (this.cell) {
 			return this.persistence.gate().lastSequence();
 		}
-	}
-
-	/**
-	 * Return the form in which a snapshot is written.
-	 * @see OpenRequests#compact()
-	 */
-	Snapshot compact(Snapshot snapshot) {
-		Reminders compact = new OpenRequests(snapshot.reminders()).compact();
-		synchronized (this.cell) {
-			if (compact == snapshot.reminders() || this.cell.needsListedRequests()) {
-				return snapshot;
-			}
-			this.compacted = true;
-		}
-		return snapshot.withReminders(compact);
-	}
-
-	/**
-	 * Request a last write that lists the open requests, so that the process can continue
-	 * after a rollback of the deployment.
-	 */
-	void onDeactivating() {
-		if (this.compacted && !this.cell.reminders().isEmpty()) {
-			this.persistence.gate().requestWrite();
-		}
-		this.compacted = false;
 	}
 
 	List<PendingMessage> pending() {

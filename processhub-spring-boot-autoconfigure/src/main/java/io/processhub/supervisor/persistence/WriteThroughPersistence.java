@@ -395,12 +395,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	CompletionStage<Void> write(Snapshot snapshot) {
-		return request((writer) -> writer.write(this.cell.id(), this::assignment, compact(snapshot)));
-	}
-
-	Snapshot compact(Snapshot snapshot) {
-		StoreCommits current = snapshot.reminders().isEmpty() ? null : storeCommits();
-		return (current != null) ? current.compact(snapshot) : snapshot;
+		return request((writer) -> writer.write(this.cell.id(), this::assignment, snapshot));
 	}
 
 	private CompletionStage<Void> confirm() {
@@ -529,14 +524,6 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	// Callbacks for an instance that crashes, stops or moves
-
-	@Override
-	public void onDeactivating() {
-		StoreCommits current = this.commits;
-		if (current != null) {
-			current.onDeactivating();
-		}
-	}
 
 	@Override
 	public void onCrash(InstanceHandle instance) {

@@ -179,11 +179,6 @@ final class TestCell implements CellHandle {
 	}
 
 	@Override
-	public boolean needsListedRequests() {
-		return false;
-	}
-
-	@Override
 	public boolean isEnding() {
 		// The persistence calls this method under the monitor, just before it waits
 		if (this.whileWaiting != null) {
