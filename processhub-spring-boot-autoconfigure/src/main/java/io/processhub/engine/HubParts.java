@@ -66,6 +66,7 @@ import io.processhub.engine.lifecycle.Starter;
 import io.processhub.engine.lifecycle.Stopper;
 import io.processhub.engine.lifecycle.SuccessorActivator;
 import io.processhub.engine.messages.MessageTable;
+import io.processhub.engine.messages.OrphanedRequests;
 import io.processhub.engine.move.IncomingProcesses;
 import io.processhub.engine.move.MoveBatches;
 import io.processhub.engine.move.MovePlanner;
@@ -540,7 +541,10 @@ final class HubParts {
 						readiness, specs, observer)
 				: null;
 		this.expiry = new ProcessExpiry(this.context, this.nodes, readiness, requests,
-				(this.durable != null) ? this.durable.table()::mayHaveMessages : (id) -> false);
+				(this.durable != null) ? this.durable.table()::mayHaveMessages : (id) -> false,
+				(this.durable != null)
+						? new OrphanedRequests(this.context.hubId(), this.durable.workflows())::isOrphaned
+						: (request) -> false);
 	}
 
 	private static Map<String, ProcessType> typesForHub(Map<String, ProcessType> declared) {

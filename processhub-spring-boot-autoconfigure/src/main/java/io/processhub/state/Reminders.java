@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,14 @@ public record Reminders(Map<String, Reminder> byName) {
 
 	public boolean isEmpty() {
 		return this.byName.isEmpty();
+	}
+
+	/**
+	 * Return whether every reminder stands for a listed request that meets a condition.
+	 */
+	public boolean hasOnlyRequests(Predicate<OpenRequest> condition) {
+		List<OpenRequest> listed = OpenRequest.listed(this);
+		return listed.size() == this.byName.size() && listed.stream().allMatch(condition);
 	}
 
 	boolean hasNumberedRequests() {

@@ -17,10 +17,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.PeriodicTask;
 import io.processhub.engine.view.Nodes;
+import io.processhub.state.OpenRequest;
+import io.processhub.state.Reminders;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.ProcessStore;
@@ -50,13 +54,16 @@ public final class ProcessExpiry {
 
 	private final Predicate<String> hasMessages;
 
+	private final Predicate<OpenRequest> orphaned;
+
 	public ProcessExpiry(HubContext context, Nodes nodes, NodeReadiness readiness, StoreRequests store,
-			Predicate<String> hasMessages) {
+			Predicate<String> hasMessages, Predicate<OpenRequest> orphaned) {
 		this.context = context;
 		this.nodes = nodes;
 		this.readiness = readiness;
 		this.store = store;
 		this.hasMessages = hasMessages;
+		this.orphaned = orphaned;
 	}
 
 	public void start() {
@@ -99,7 +106,8 @@ public final class ProcessExpiry {
 		return this.store.attempt((store) -> {
 			List<ListedProcess> page = store.list(this.context.hubId(), rule.prefix(), after, PAGE);
 			page.stream()
-				.filter((row) -> row.asleep() && row.wakeAt() == null && !row.changedAt().isAfter(cutoff))
+				.filter((row) -> row.asleep() && (row.wakeAt() == null || OpenRequest.NEVER.equals(row.wakeAt()))
+						&& !row.changedAt().isAfter(cutoff))
 				.map(ListedProcess::process)
 				.filter((process) -> this.store.projected().hasType(process, rule.type())
 						&& !hasWork(store, process.id()))
@@ -126,19 +134,21 @@ public final class ProcessExpiry {
 	}
 
 	/**
-	 * Return whether a process has reminders, open requests or messages.
+	 * Return whether a process has reminders, messages, or requests that can still have
+	 * an outcome.
 	 */
 	private boolean hasWork(ProcessStore store, String id) {
-		return mayHaveReminders(id, store.state(this.context.hubId(), id)) || this.hasMessages.test(id);
+		Reminders reminders = readReminders(id, store.state(this.context.hubId(), id));
+		return reminders == null || !reminders.hasOnlyRequests(this.orphaned) || this.hasMessages.test(id);
 	}
 
-	private boolean mayHaveReminders(String id, StoredState state) {
+	private @Nullable Reminders readReminders(String id, StoredState state) {
 		try {
-			return !SnapshotFormat.fromColumns(state).reminders().isEmpty();
+			return SnapshotFormat.fromColumns(state).reminders();
 		}
 		catch (RuntimeException ex) {
 			this.store.projected().warnSkipped(id, "reminders", ex);
-			return true;
+			return null;
 		}
 	}
 

@@ -102,7 +102,8 @@ class ProcessExpiryTests {
 		given(nodes.cluster().isFirstWithStoreOf(any())).willReturn(true);
 		HubContext context = new HubContext("hub", new HubNode("1", "m1"), Map.of("p", type), Duration.ZERO, this.time,
 				Runnable::run, new Random(1));
-		new ProcessExpiry(context, nodes, mock(NodeReadiness.class, (call) -> true), requests(context), (id) -> false)
+		new ProcessExpiry(context, nodes, mock(NodeReadiness.class, (call) -> true), requests(context), (id) -> false,
+				(request) -> false)
 			.start();
 		this.time.advance(Duration.ofMinutes(2));
 	}
