@@ -19,7 +19,6 @@ import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.KotlinValues;
 import io.processhub.supervisor.handler.MessageTypes;
 import io.processhub.supervisor.handler.OutcomeHandlers;
-import io.processhub.supervisor.handler.Publishers;
 
 /**
  * Checks the {@code @OnReply} and {@code @OnFailure} methods of a hub against its tasks
@@ -55,7 +54,7 @@ final class OutcomeHandlerCheck {
 			return;
 		}
 		Method method = task.method().method();
-		if (method != null && Publishers.isStream(method.getReturnType()) && parameter.toClass() != Void.class) {
+		if (method != null && task.method().returnsStream() && handler.needsValue()) {
 			throw new HubConfigurationException(hub,
 					"The @OnReply method %s takes a reply, but the task %s returns a %s, whose items are discarded."
 						.formatted(handler.handler().method().name(), task.method().name(),

@@ -89,7 +89,7 @@ public interface DurableMessage {
 	 * Links an outcome to its request.
 	 *
 	 * @param requestId the id of the request
-	 * @param reply whether the outcome is a reply
+	 * @param reply whether the outcome is delivered as a reply
 	 * @param last whether no further outcome can follow
 	 * @param claimable {@code false} if the message is to be passed on even if the
 	 * request is open

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -68,6 +69,16 @@ abstract class Clerk {
 	}
 
 	@OnMessage
+	Flux<Receipt> stream(Streamed streamed) {
+		return Flux.just(new Receipt(streamed.name())).doOnComplete(() -> this.log.add(streamed.name()));
+	}
+
+	@OnMessage
+	Flux<Receipt> drain(Drained drained) {
+		return stream(new Streamed(drained.name()));
+	}
+
+	@OnMessage
 	List<String> read(Read read) {
 		return List.copyOf(this.log);
 	}
@@ -80,6 +91,11 @@ abstract class Clerk {
 	@OnReply
 	void replied(Later request, List<Receipt> replies) {
 		this.log.add("replies " + replies.get(0).name());
+	}
+
+	@OnReply
+	void drained(Drained request) {
+		this.log.add("drained " + request.name());
 	}
 
 	@OnFailure
@@ -103,6 +119,12 @@ abstract class Clerk {
 	}
 
 	record Reactive(String name) implements Request {
+	}
+
+	record Streamed(String name) implements Request {
+	}
+
+	record Drained(String name) {
 	}
 
 	record Later(String name) {

@@ -59,6 +59,16 @@ class RequestOutcomeTests extends AbstractWorkflowTests {
 	}
 
 	@Test
+	void streamIsAFailureOnlyIfTheRequesterExpectsAValue() {
+		ask(REQUESTER, (context) -> {
+			context.request("stored-1", new Clerk.Streamed("a"));
+			context.request("stored-1", new Clerk.Drained("b"));
+		});
+		assertEnded("ask", "unknown a", "drained b");
+		assertThat(log("stored-1")).containsExactly("a", "b");
+	}
+
+	@Test
 	void storedReplyWinsOverTheFallbacksOfACheckpoint() {
 		this.steps.on("a", (run) -> run.context().checkpoint().join());
 		this.steps.on("reply a", throwing(new IOException()));

@@ -87,6 +87,12 @@ class WorkflowFormatTests {
 	}
 
 	@Test
+	void endOfAStreamIsAFailureForARequesterThatExpectsAValue() {
+		execute("workflows-stream.sql");
+		assertWorkflowEndsWith(List.of("ask", "unknown a", "declined b", "unknown c", "reply c"));
+	}
+
+	@Test
 	void fanOutContinues() {
 		execute("workflows-fan-out.sql");
 		assertWorkflowContinues("unknown e");
@@ -120,9 +126,12 @@ class WorkflowFormatTests {
 	}
 
 	private void assertWorkflowContinues(String... further) {
-		List<String> expected = Stream
-			.concat(Stream.of("ask", "reply a", "declined b", "unknown c", "reply c"), Stream.of(further))
-			.toList();
+		assertWorkflowEndsWith(
+				Stream.concat(Stream.of("ask", "reply a", "declined b", "unknown c", "reply c"), Stream.of(further))
+					.toList());
+	}
+
+	private void assertWorkflowEndsWith(List<String> expected) {
 		application(this.url).run((context) -> {
 			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
 			for (MessageStatus status : List.of(MessageStatus.FAILED, MessageStatus.DELAYED)) {

@@ -27,7 +27,7 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 
 	MessageDocument withHeader(WorkflowHeader header) {
 		return new MessageDocument(WORKFLOW_TYPE, null, List.of(),
-				(header.kind() != WorkflowHeader.Kind.CLOSE || header.unstorableReply()) ? List.of(this.values.get(0))
+				(header.kind() != WorkflowHeader.Kind.CLOSE || header.result() != null) ? List.of(this.values.get(0))
 						: List.of(),
 				this.context, this.trace, header);
 	}
@@ -37,8 +37,8 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 	}
 
 	/**
-	 * Return a copy of this failure that has, after the payload, the error text for the
-	 * dead letter that it may become.
+	 * Return a copy of this outcome that has, after the payload, the error text for the
+	 * failure or dead letter that it may become.
 	 */
 	MessageDocument withErrorText(String text) {
 		return new MessageDocument(this.type, this.method, this.parameters, List.of(this.values.get(0), text),

@@ -12,9 +12,6 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.ResolvableType;
-import org.springframework.util.Assert;
-
 import io.processhub.SendOptions;
 import io.processhub.logging.ErrorText;
 import io.processhub.store.CompletedMessage;
@@ -25,9 +22,7 @@ import io.processhub.supervisor.DurableMessage;
 import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.handler.KotlinValues;
 import io.processhub.supervisor.handler.MessageHandlers;
-import io.processhub.supervisor.handler.OutcomeHandlers;
 import io.processhub.supervisor.handler.RedeliveryPolicy;
-import io.processhub.supervisor.handler.RequestOutcome;
 
 /**
  * {@link DurableMessage} for a row that this node has read.
@@ -120,53 +115,13 @@ public final class ReceivedMessage implements DurableMessage {
 	@Override
 	public Object payload() {
 		if (this.payload == null) {
-			this.payload = document().outcome() ? readOutcome(document().header())
-					: serializer().message(document(), this.handlers);
+			this.payload = document().outcome() ? asOutcome().read() : serializer().message(document(), this.handlers);
 		}
 		return this.payload;
 	}
 
-	private RequestOutcome readOutcome(WorkflowHeader header) {
-		if (isIgnored(header)) {
-			return RequestOutcome.IGNORED;
-		}
-		boolean replied = header.kind() == WorkflowHeader.Kind.REPLY;
-		OutcomeHandlers methods = replied ? this.handlers.replies() : this.handlers.failures();
-		Class<?> type = requestClass(methods, header);
-		OutcomeHandlers.Entry entry = (type != null) ? methods.find(type) : null;
-		if (type == null || entry == null) {
-			throw new IllegalStateException("The process has no %s method for a %s%s".formatted(
-					replied ? "@OnReply" : "@OnFailure", header.type(),
-					(replied || header.result() == null) ? "" : ". " + header.result().toFailure()));
-		}
-		WorkflowHeader.Result result = header.result();
-		ResolvableType parameter = entry.resultType();
-		Object value = null;
-		if (result != null && parameter != null) {
-			value = replied ? serializer().readReply(result, parameter, methods.classLoader()) : result.toFailure();
-		}
-		Assert.state(value != null || parameter == null || !parameter.toClass().isPrimitive(),
-				() -> "The reply is null, but the @OnReply method takes a " + parameter);
-		return new RequestOutcome(entry.handler(), header.displayName(),
-				Objects.requireNonNull(serializer().value(document(), 0, type)), value);
-	}
-
-	/**
-	 * Return whether an outcome needs no handler. An outcome whose handler has been
-	 * removed since the request was made must fail visibly instead.
-	 */
-	private boolean isIgnored(WorkflowHeader header) {
-		if (header.kind() == WorkflowHeader.Kind.REPLY || header.unstorableReply()) {
-			return !header.expected().reply() && requestClass(this.handlers.replies(), header) == null;
-		}
-		return header.kind() == WorkflowHeader.Kind.CLOSE || header.watchdog()
-				|| (header.kind() == WorkflowHeader.Kind.FAILURE && !header.expected().failure()
-						&& requestClass(this.handlers.failures(), header) == null);
-	}
-
-	private @Nullable Class<?> requestClass(OutcomeHandlers methods, WorkflowHeader header) {
-		Class<?> type = methods.requestClass(header.type());
-		return (type != null) ? type : methods.requestClass(this.messages.currentClassName(header));
+	private ReceivedOutcome asOutcome() {
+		return new ReceivedOutcome(this.messages, document(), this.handlers);
 	}
 
 	@Override
@@ -197,6 +152,12 @@ public final class ReceivedMessage implements DurableMessage {
 	}
 
 	private MessageDocument writeReply(@Nullable Object value) {
+		if (value == null && this.method.returnsStream()) {
+			return document().toOutcome(WorkflowHeader.Kind.REPLY, null)
+				.withErrorText(this.method.name()
+						+ " returns a stream, whose items are discarded. Return a single value, "
+						+ "for example with collectList(), or remove the reply parameter of the @OnReply method");
+		}
 		try {
 			return document().toOutcome(WorkflowHeader.Kind.REPLY,
 					(value != null && !KotlinValues.isJob(this.method.replyType().toClass()))
@@ -250,13 +211,7 @@ public final class ReceivedMessage implements DurableMessage {
 
 	@Override
 	public @Nullable Correlation correlation() {
-		WorkflowHeader header = document().workflow();
-		if (header == null || !header.outcome()) {
-			return null;
-		}
-		boolean deadLetter = header.exception() != null && isIgnored(header);
-		return new Correlation(header.id(), header.kind() == WorkflowHeader.Kind.REPLY, header.last(),
-				!deadLetter && !header.watchdog());
+		return document().outcome() ? asOutcome().correlation() : null;
 	}
 
 	/**
@@ -315,9 +270,10 @@ public final class ReceivedMessage implements DurableMessage {
 	 * has cancelled the timeout already.
 	 */
 	@Nullable String obsoleteTimeout() {
-		WorkflowHeader header = document().workflow();
-		return (header != null && header.last() && header.expected().timeout()
-				&& (this.stored.key() == null || !this.messages.storeCancelsTimeouts())) ? header.timeoutKey() : null;
+		OutcomeType type = OutcomeType.of(document());
+		return (type != null && type.isLast() && document().header().expected().timeout()
+				&& (this.stored.key() == null || !this.messages.storeCancelsTimeouts()))
+						? document().header().timeoutKey() : null;
 	}
 
 }

@@ -64,33 +64,8 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 				this.requester, new Expected(this.expected.reply(), true, this.expected.timeout()), this.result);
 	}
 
-	/**
-	 * Return whether this message reports that the handler has returned a value that
-	 * cannot be stored.
-	 */
-	boolean unstorableReply() {
-		return (this.kind == Kind.EXCEPTION || this.kind == Kind.CLOSE) && this.result != null
-				&& this.result.types().isEmpty();
-	}
-
 	boolean outcome() {
 		return this.kind != Kind.TASK && this.kind != Kind.REQUEST;
-	}
-
-	/**
-	 * Return whether this message is an outcome that closes its request.
-	 */
-	boolean last() {
-		return outcome() && this.kind != Kind.TIMEOUT && this.kind != Kind.MISSING;
-	}
-
-	/**
-	 * Return the exception of the last attempt, or {@code null} if this message does not
-	 * report one.
-	 */
-	@Nullable Result exception() {
-		return (this.kind == Kind.FAILURE && this.result != null && !this.result.types().isEmpty()) ? this.result
-				: null;
 	}
 
 	String destination() {
@@ -112,6 +87,8 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 
 	/**
 	 * The kinds of messages. The names are stored.
+	 *
+	 * @see OutcomeType
 	 */
 	enum Kind {
 

@@ -7,6 +7,7 @@ package io.processhub.engine.messages;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -168,19 +169,17 @@ public final class WorkflowMessages {
 	}
 
 	private @Nullable NewMessage outcomeOfDeletion(MessageDocument deleted) {
-		if (deleted.watchdog()) {
-			return failureOf(deleted);
+		if (deleted.request()) {
+			return (deleted.header().expected().failure() || !hasOlderNodes())
+					? createOutcome(deleted.toOutcome(WorkflowHeader.Kind.FAILURE,
+							WorkflowHeader.Result.unknown("The request was deleted")), false)
+					: create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null));
 		}
-		if (deleted.request() && (deleted.header().expected().failure() || !hasOlderNodes())) {
-			return createOutcome(deleted.toOutcome(WorkflowHeader.Kind.FAILURE,
-					WorkflowHeader.Result.unknown("The request was deleted")), false);
-		}
-		return (deleted.workflow() == null) ? null : switch (deleted.header().kind()) {
-			case REQUEST, REPLY, FAILURE, EXCEPTION, MISSING ->
-				create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null));
-			case CLOSE ->
-				deleted.header().unstorableReply() ? create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null)) : null;
-			case TASK, TIMEOUT -> null;
+		OutcomeType type = OutcomeType.of(deleted);
+		return (type == null) ? null : switch (type) {
+			case WATCHDOG -> failureOf(deleted);
+			case TIMEOUT, CLOSE -> null;
+			default -> create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null));
 		};
 	}
 
@@ -194,15 +193,16 @@ public final class WorkflowMessages {
 	 */
 	void discard(String hub, long id, MessageDocument outcome) {
 		WorkflowHeader header = outcome.header();
-		WorkflowHeader.Result failure = header.exception();
-		if (header.watchdog()) {
+		OutcomeType type = OutcomeType.of(outcome);
+		if (type == OutcomeType.WATCHDOG) {
 			replace(hub, List.of(replacement(id, failureOf(outcome))));
 			return;
 		}
-		if (failure == null) {
+		if (type != OutcomeType.FAILED) {
 			this.table.workflows().drop(hub, id);
 			return;
 		}
+		WorkflowHeader.Result failure = Objects.requireNonNull(header.result());
 		NewMessage request = create(outcome
 			.withHeader(new WorkflowHeader(WorkflowHeader.Kind.REQUEST, header.id(), header.type(), header.recipient(),
 					header.requester(), new WorkflowHeader.Expected(header.expected().reply(), false, false), null)));

@@ -47,6 +47,10 @@ public record HandlerMethod(String name, ResolvableType replyType, RedeliveryPol
 				BridgeMethodResolver.getMostSpecificMethod(method, userClass));
 	}
 
+	public boolean returnsStream() {
+		return this.method != null && Publishers.isStream(this.method.getReturnType());
+	}
+
 	/**
 	 * Return whether a qualified method name, such as the name of a transaction, refers
 	 * to this method. The name may be qualified with a subclass that the container has

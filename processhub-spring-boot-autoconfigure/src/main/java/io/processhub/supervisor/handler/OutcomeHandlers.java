@@ -120,5 +120,14 @@ public record OutcomeHandlers(Map<Class<?>, Entry> byRequest, @Nullable ClassLoa
 	 * {@code null} if the method has none
 	 */
 	public record Entry(MessageHandler handler, @Nullable ResolvableType resultType) {
+
+		/**
+		 * Return whether the method takes a value of a specific type.
+		 */
+		public boolean needsValue() {
+			return this.resultType != null && this.resultType.toClass() != Object.class
+					&& this.resultType.toClass() != Void.class;
+		}
+
 	}
 }

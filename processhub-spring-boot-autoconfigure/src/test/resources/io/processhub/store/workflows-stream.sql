@@ -1,0 +1,2 @@
+-- Turns the reply in workflows.sql into that of a handler that has returned a stream.
+UPDATE PROCESSHUB_MESSAGE SET BODY = STRINGTOUTF8('{"type":"io.processhub.RequestOfALaterRelease","method":null,"parameters":[],"values":["{\"name\":\"a\",\"tenant\":\"\"}\n","Jobs.run returns a stream"],"context":{},"trace":{},"workflow":{"kind":"REPLY","id":"110f61f7-01fa-437d-89b0-43747a198f8d","type":"io.processhub.workflow.Jobs$Job","recipient":"processhub.task:Jobs.Job:","requester":"stored-1","expected":{"reply":true,"failure":true,"timeout":false},"result":null}}') WHERE ID = 7;
