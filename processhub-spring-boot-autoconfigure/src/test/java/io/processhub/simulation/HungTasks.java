@@ -9,7 +9,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+
+import reactor.core.publisher.Mono;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
@@ -44,7 +45,7 @@ final class HungTasks {
 	ProcessType queueType(SimulatedMember member) {
 		return new TaskType("hung", String.class, HandlerMethod.NONE, (task, context) -> {
 			watch(member, context);
-			return (context.attempt() == 1) ? new CompletableFuture<>() : null;
+			return (context.attempt() == 1) ? Mono.never().toFuture() : null;
 		}, 2, Duration.ZERO, (task) -> "", TIMEOUT).queueType(null);
 	}
 

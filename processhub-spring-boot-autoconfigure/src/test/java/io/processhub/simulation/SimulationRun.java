@@ -10,6 +10,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.MessageStatus;
+
 /**
  * Runs a course of actions over a simulated cluster, and checks the invariants on the way
  * and when all is quiet.
@@ -166,6 +168,10 @@ final class SimulationRun {
 		while (this.world.millis() < end && !this.quietCheck.isSettled()) {
 			this.cluster.quorum().resetIfNeeded();
 			advance(this.world.millis() + 500);
+			if (this.cluster.plan().hasAccounts() && this.world.millis() >= end && awaitsLastRun()) {
+				// The last run of a message begins a minute after the loss of a node
+				end = Math.max(end, from + QUIET.toMillis() + 60_000);
+			}
 		}
 		this.quietMillis = this.world.millis() - from;
 		// What is wrong in secret has time to come out
@@ -177,6 +183,14 @@ final class SimulationRun {
 		this.cluster.workflows().outcomes().check();
 		this.workload.readAll();
 		throwViolation();
+	}
+
+	private boolean awaitsLastRun() {
+		return this.cluster.store()
+			.reliableMessages()
+			.listAfter("sim", MessageStatus.WAITING, "", Integer.MAX_VALUE)
+			.stream()
+			.anyMatch((message) -> String.valueOf(message.error()).startsWith("Starts without a result: 2"));
 	}
 
 	/**

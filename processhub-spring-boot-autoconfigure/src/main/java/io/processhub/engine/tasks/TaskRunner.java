@@ -8,10 +8,10 @@ package io.processhub.engine.tasks;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.LogFactory;
@@ -144,7 +144,7 @@ final class TaskRunner {
 		}
 	}
 
-	private void onDeleted(Collection<Long> ids) {
+	private void onDeleted(Set<Long> ids) {
 		List<TaskExecution> deleted;
 		synchronized (this) {
 			deleted = this.attempts.keySet().stream().filter((each) -> ids.contains(this.attempts.get(each))).toList();
