@@ -164,7 +164,13 @@ public final class SpecReader {
 	}
 
 	private static boolean isUnicode(String text) {
-		return StandardCharsets.UTF_8.newEncoder().canEncode(text);
+		// Each call checks its id, so an encoder is created only where it can matter
+		for (int i = 0; i < text.length(); i++) {
+			if (Character.isSurrogate(text.charAt(i))) {
+				return StandardCharsets.UTF_8.newEncoder().canEncode(text);
+			}
+		}
+		return true;
 	}
 
 	private void checkTexts(ProcessSpec spec, Map<String, String> metadata) {
