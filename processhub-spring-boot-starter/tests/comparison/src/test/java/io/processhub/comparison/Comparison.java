@@ -8,6 +8,7 @@ package io.processhub.comparison;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -34,6 +35,12 @@ final class Comparison implements AutoCloseable {
 	 * turn.
 	 */
 	private static final double WARM_COMPILER_SHARE = 0.05;
+
+	/**
+	 * How long the JIT must be quiet. The JVM counts a compilation only when it ends,
+	 * which takes seconds on a busy machine.
+	 */
+	private static final Duration QUIET_PERIOD = Duration.ofSeconds(5);
 
 	private final Map<Contender, Deployment> deployments = new EnumMap<>(Contender.class);
 
@@ -103,9 +110,11 @@ final class Comparison implements AutoCloseable {
 
 	private void warmUp(Row row, Deployment deployment) {
 		long remaining = this.options.warmUp().multipliedBy(row.warmUpFactor()).toNanos();
-		while (remaining > 0) {
+		long quiet = 0;
+		while (remaining > 0 && quiet < QUIET_PERIOD.toNanos()) {
 			Sample sample = deployment.measure(row, this.options.turn());
-			remaining = (sample.compilerShare() < WARM_COMPILER_SHARE) ? 0 : remaining - sample.timing().nanos();
+			quiet = (sample.compilerShare() < WARM_COMPILER_SHARE) ? quiet + sample.timing().nanos() : 0;
+			remaining -= sample.timing().nanos();
 		}
 	}
 
