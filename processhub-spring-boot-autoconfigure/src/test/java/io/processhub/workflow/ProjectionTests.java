@@ -7,6 +7,7 @@ package io.processhub.workflow;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -109,6 +110,15 @@ class ProjectionTests extends AbstractWorkflowTests {
 		assertThat(this.rows.byId.values()).hasSize(210).containsOnly(List.of("a"));
 		assertThat(this.hub.size()).isZero();
 		assertThatIllegalArgumentException().isThrownBy(() -> this.hub.reproject("stored"));
+	}
+
+	@Test
+	void reprojectionIsRepeatedAfterADeadlock() {
+		this.hub.call(ID, "a").join();
+		this.rows.byId.clear();
+		this.steps.once("update " + ID, throwing(new IllegalStateException(new SQLException("Deadlock", "40001"))));
+		assertThat(this.hub.reproject("listed").join()).isOne();
+		assertThat(this.rows.byId).containsEntry(ID, List.of("a"));
 	}
 
 	@Test

@@ -5,6 +5,7 @@
 
 package io.processhub.engine.rows;
 
+import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -13,6 +14,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+
+import org.springframework.core.NestedExceptionUtils;
 
 import io.processhub.work.GroupedTask;
 
@@ -24,6 +27,8 @@ import io.processhub.work.GroupedTask;
 final class ProjectionQueue {
 
 	private static final int CONCURRENCY = 4;
+
+	private static final int MAX_ATTEMPTS = 10;
 
 	private final Executor executor;
 
@@ -43,7 +48,7 @@ final class ProjectionQueue {
 		CompletableFuture<Void> permit = (previous != null) ? previous.thenCompose((done) -> acquire()) : acquire();
 		return permit.thenApplyAsync((granted) -> {
 			try {
-				return transaction.get();
+				return runWithRetries(transaction);
 			}
 			finally {
 				this.lastById.remove(id, ended);
@@ -51,6 +56,30 @@ final class ProjectionQueue {
 				ended.complete(null);
 			}
 		}, this.executor);
+	}
+
+	/**
+	 * Run a transaction, and repeat it if the database has rolled it back in favor of
+	 * another. With the gap locks of InnoDB, even the transactions of different processes
+	 * can deadlock.
+	 */
+	private static <T> T runWithRetries(Supplier<T> transaction) {
+		for (int attempt = 1;; attempt++) {
+			try {
+				return transaction.get();
+			}
+			catch (RuntimeException ex) {
+				if (attempt == MAX_ATTEMPTS || !isConflict(ex)) {
+					throw ex;
+				}
+			}
+		}
+	}
+
+	private static boolean isConflict(Throwable failure) {
+		// The class 40 of SQL states means "transaction rollback"
+		return NestedExceptionUtils.getRootCause(failure) instanceof SQLException cause
+				&& String.valueOf(cause.getSQLState()).startsWith("40");
 	}
 
 	boolean contains(String id) {
