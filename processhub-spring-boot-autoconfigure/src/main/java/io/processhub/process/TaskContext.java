@@ -15,8 +15,7 @@ public interface TaskContext {
 	/**
 	 * Return a key that is the same for all attempts of this task. Pass the key to other
 	 * systems, so that they can ignore a repeated attempt.
-	 * @return the key with which the task was submitted, or otherwise a UUID, which is
-	 * unique but not secret
+	 * @return the key with which the task was submitted, or otherwise a random UUID
 	 */
 	String idempotencyKey();
 

@@ -98,13 +98,8 @@ public final class OpenRequests {
 		if (previous == null) {
 			return id.toString();
 		}
-		// Mirror the change of the number in the first digits, so that the ids stay
-		// distinct
-		// if an application truncates them for another system
-		UUID before = UUID.fromString(previous.id());
-		long mirrored = (long) Integer
-			.reverse((int) (before.getLeastSignificantBits() ^ id.getLeastSignificantBits())) << Integer.SIZE;
-		return new UUID(before.getMostSignificantBits() ^ mirrored, id.getLeastSignificantBits()).toString();
+		return new UUID(UUID.fromString(previous.id()).getMostSignificantBits(), id.getLeastSignificantBits())
+			.toString();
 	}
 
 	private @Nullable OpenRequest findInLongList(@Nullable String id) {

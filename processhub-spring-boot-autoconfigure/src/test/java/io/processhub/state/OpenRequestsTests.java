@@ -97,10 +97,9 @@ class OpenRequestsTests {
 	}
 
 	@Test
-	void idsInALongListDifferAtBothEnds() {
+	void idsInALongListAreDistinct() {
 		List<OpenRequest> all = open(Reminders.CAPACITY);
-		assertThat(all).extracting((request) -> request.id().substring(0, 8)).doesNotHaveDuplicates();
-		assertThat(all).extracting((request) -> request.id().substring(28)).doesNotHaveDuplicates();
+		assertThat(all).extracting(OpenRequest::id).doesNotHaveDuplicates();
 	}
 
 	private List<OpenRequest> open(int count) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
@@ -147,6 +148,14 @@ class RequestOutcomeTests extends AbstractWorkflowTests {
 		ask(REQUESTER, (context) -> IntStream.range(0, 1000).forEach((i) -> context.request("missing", "a")));
 		assertThat(openRequests().summary()).hasSize(1000).extracting(OpenRequest::recipient).containsOnly("missing");
 		assertThat(this.store.state(this.hub.hubId(), REQUESTER).version()).isOne();
+	}
+
+	@Test
+	void idempotencyKeysOfAFanOutAreUnrelated() {
+		ask(REQUESTER, (context) -> IntStream.range(0, 100).forEach((i) -> context.request("stored-9", new Work("a"))));
+		assertThat(this.steps.runs("a")).hasSize(100)
+			.extracting((run) -> UUID.fromString(run.key()).getMostSignificantBits() << 16)
+			.doesNotHaveDuplicates();
 	}
 
 	private void requestAsIfWithoutFailureHandler() {

@@ -109,7 +109,9 @@ public final class ReceivedMessage implements DurableMessage {
 	@Override
 	public HandledMessage removal() {
 		MessageTable table = this.messages.table();
-		return new HandledMessage(id(), (senderKey() != null) ? table.now().plus(table.policy().keepKeys()) : null);
+		// A request is committed with the state of its sender, and is never sent twice
+		return new HandledMessage(id(),
+				(senderKey() != null && !isRequest()) ? table.now().plus(table.policy().keepKeys()) : null);
 	}
 
 	@Override

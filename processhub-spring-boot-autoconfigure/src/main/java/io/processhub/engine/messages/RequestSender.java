@@ -82,14 +82,21 @@ public final class RequestSender {
 				handlers.failures().find(message.getClass()) != null, timeout != null);
 		Assert.state(timeout == null || expected.failure(),
 				() -> "A request with a timeout needs an @OnFailure method for a " + message.getClass().getName());
-		String id = requester.nextRequestId(randomUuid());
+		UUID random = randomUuid();
+		String id = requester.nextRequestId(random);
+		// The id is the idempotency key, unless it can be guessed from the previous id.
+		// Every release prefers the key of the row
+		SendOptions options = (UUID.fromString(id).getMostSignificantBits() == random.getMostSignificantBits())
+				? SendOptions.durable() : SendOptions.durable().key(random.toString());
+
 		this.sender.send(recipient, message, (content) -> write(content, id, recipient, requester.id(), expected),
-				(request) -> commit(requester, request, timeout));
+				(request) -> commit(requester, request, options, timeout));
 	}
 
-	private CompletionStage<Void> commit(StoredSender requester, MessageDocument request, @Nullable Duration timeout) {
+	private CompletionStage<Void> commit(StoredSender requester, MessageDocument request, SendOptions options,
+			@Nullable Duration timeout) {
 		WorkflowHeader header = request.header();
-		NewMessage message = this.messages.create(request);
+		NewMessage message = this.messages.create(request, options);
 		requester.open(new OpenRequest(header.id(), header.displayName(), header.recipient(), message.sentAt(), false));
 		if (timeout != null) {
 			requester.include(this.messages.create(
