@@ -13,6 +13,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
+import reactor.core.publisher.Mono;
+
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
 import io.processhub.engine.protocol.Protocol;
@@ -64,7 +66,7 @@ abstract class AbstractTaskQueueTests {
 	}
 
 	private CompletableFuture<Void> start(String task, Member member) {
-		Run run = new Run(task, member, new CompletableFuture<>());
+		Run run = new Run(task, member, Mono.<Void>never().toFuture());
 		this.runs.add(run);
 		if (this.endsAtOnce.test(task)) {
 			run.end();
