@@ -52,7 +52,7 @@ public interface WorkflowMessageStore extends MessageStore {
 	 * effect if there is no such waiting message.
 	 * @param hub the hub id
 	 * @param id the id of the message, which the dead letter keeps
-	 * @param message the recipient, the name and the body of the dead letter
+	 * @param message the recipient, the key, the name and the body of the dead letter
 	 * @param attempts the number of failed attempts
 	 * @param error a description of the exception, with at most 4,000 characters
 	 */

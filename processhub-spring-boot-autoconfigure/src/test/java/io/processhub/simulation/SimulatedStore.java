@@ -77,7 +77,7 @@ class SimulatedStore extends InMemoryProcessStore {
 	private final Map<String, List<StoredState>> removedStates = new HashMap<>();
 
 	/**
-	 * When the replies with a key were stored.
+	 * When the replies with a key were stored, by their bodies.
 	 */
 	private final Map<String, Long> repliedAt = new HashMap<>();
 
@@ -277,7 +277,7 @@ class SimulatedStore extends InMemoryProcessStore {
 			this.lostRunFailures.add(body);
 		}
 		if (change instanceof NewMessage message && message.key() != null && message.name().endsWith("(reply)")) {
-			this.repliedAt.putIfAbsent(message.key(), this.world.millis());
+			this.repliedAt.putIfAbsent(body, this.world.millis());
 		}
 	}
 
@@ -289,8 +289,13 @@ class SimulatedStore extends InMemoryProcessStore {
 	 * Return when the reply to a request with a timeout was stored, or
 	 * {@code Long.MAX_VALUE} if there is none.
 	 */
-	long repliedAt(@Nullable String requestId) {
-		return this.repliedAt.getOrDefault(NewMessage.OUTCOME_KEY_PREFIX + requestId, Long.MAX_VALUE);
+	long repliedAt(@Nullable String idempotencyKey) {
+		return this.repliedAt.entrySet()
+			.stream()
+			.filter((reply) -> idempotencyKey != null && reply.getKey().contains(idempotencyKey))
+			.mapToLong(Map.Entry::getValue)
+			.min()
+			.orElse(Long.MAX_VALUE);
 	}
 
 	List<Boolean> commit(List<StateCommit> commits) {

@@ -158,6 +158,22 @@ class RequestOutcomeTests extends AbstractWorkflowTests {
 			.doesNotHaveDuplicates();
 	}
 
+	@Test
+	void deadLetterOfAFanOutKeepsItsIdempotencyKey() {
+		this.steps.on("a", throwing(new IOException()));
+		ask(REQUESTER, (context) -> IntStream.range(0, 40)
+			.forEach((i) -> context.request("stored-" + (100 + i), new Work("a"))));
+		this.hub.stop(REQUESTER).join();
+		this.time.advance(Duration.ofHours(1));
+		assertThat(messages()).hasSize(40).extracting(MessageInfo::status).containsOnly(MessageStatus.FAILED);
+		List<String> keys = this.steps.runs("a").stream().map(Steps.Run::key).distinct().toList();
+		redrive();
+		assertThat(messages()).isEmpty();
+		assertThat(this.steps.runs("a")).hasSize(40)
+			.extracting(Steps.Run::key)
+			.containsExactlyInAnyOrderElementsOf(keys);
+	}
+
 	private void requestAsIfWithoutFailureHandler() {
 		request("missing", "a");
 		WorkflowMessageStore rows = (WorkflowMessageStore) this.store.messages();

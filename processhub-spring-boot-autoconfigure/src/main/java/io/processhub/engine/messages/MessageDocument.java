@@ -26,7 +26,7 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 	private static final String WORKFLOW_TYPE = "io.processhub.RequestOfALaterRelease";
 
 	MessageDocument withHeader(WorkflowHeader header) {
-		return new MessageDocument(WORKFLOW_TYPE, null, List.of(),
+		return new MessageDocument(WORKFLOW_TYPE, null, this.parameters,
 				(header.kind() != WorkflowHeader.Kind.CLOSE || header.result() != null) ? List.of(this.values.get(0))
 						: List.of(),
 				this.context, this.trace, header);
@@ -47,6 +47,20 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 
 	Optional<String> errorText() {
 		return this.values.stream().skip(1).findFirst();
+	}
+
+	/**
+	 * Return a copy of this request whose idempotency key differs from its id. The key
+	 * takes the place of the parameters, so that it passes through a failure to the dead
+	 * letter.
+	 */
+	MessageDocument withRequestKey(String key) {
+		return new MessageDocument(this.type, this.method, List.of(key), this.values, this.context, this.trace,
+				this.workflow);
+	}
+
+	Optional<String> requestKey() {
+		return request() ? this.parameters.stream().findFirst() : Optional.empty();
 	}
 
 	WorkflowHeader header() {

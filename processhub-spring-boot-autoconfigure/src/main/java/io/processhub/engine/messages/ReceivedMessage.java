@@ -83,8 +83,8 @@ public final class ReceivedMessage implements DurableMessage {
 
 	@Override
 	public String key() {
-		return Objects.requireNonNullElseGet(senderKey(),
-				() -> (document().workflow() != null && !document().outcome()) ? document().header().id() : "#" + id());
+		return Objects.requireNonNullElseGet(senderKey(), () -> (document().workflow() != null && !document().outcome())
+				? document().requestKey().orElse(document().header().id()) : "#" + id());
 	}
 
 	/**

@@ -84,19 +84,17 @@ public final class RequestSender {
 				() -> "A request with a timeout needs an @OnFailure method for a " + message.getClass().getName());
 		UUID random = randomUuid();
 		String id = requester.nextRequestId(random);
-		// The id is the idempotency key, unless it can be guessed from the previous id.
-		// Every release prefers the key of the row
-		SendOptions options = (UUID.fromString(id).getMostSignificantBits() == random.getMostSignificantBits())
-				? SendOptions.durable() : SendOptions.durable().key(random.toString());
+		// The id is the idempotency key, unless it can be guessed from the previous id
+		boolean guessable = UUID.fromString(id).getMostSignificantBits() != random.getMostSignificantBits();
 
 		this.sender.send(recipient, message, (content) -> write(content, id, recipient, requester.id(), expected),
-				(request) -> commit(requester, request, options, timeout));
+				(request) -> commit(requester, guessable ? request.withRequestKey(random.toString()) : request,
+						timeout));
 	}
 
-	private CompletionStage<Void> commit(StoredSender requester, MessageDocument request, SendOptions options,
-			@Nullable Duration timeout) {
+	private CompletionStage<Void> commit(StoredSender requester, MessageDocument request, @Nullable Duration timeout) {
 		WorkflowHeader header = request.header();
-		NewMessage message = this.messages.create(request, options);
+		NewMessage message = this.messages.create(request);
 		requester.open(new OpenRequest(header.id(), header.displayName(), header.recipient(), message.sentAt(), false));
 		if (timeout != null) {
 			requester.include(this.messages.create(

@@ -115,7 +115,8 @@ public final class WorkflowMessages {
 	}
 
 	NewMessage create(MessageDocument document) {
-		return create(document, SendOptions.durable());
+		// Release 841127b0 finds the key of a request only in its row
+		return create(document, document.requestKey().map(SendOptions.durable()::key).orElse(SendOptions.durable()));
 	}
 
 	NewMessage create(MessageDocument document, SendOptions options) {

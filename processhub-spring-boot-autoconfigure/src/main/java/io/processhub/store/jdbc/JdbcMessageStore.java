@@ -293,8 +293,9 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 				() -> this.jdbc.update(
 						"UPDATE " + this.table
 								+ " SET PHASE = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, ATTEMPTS = ?, LAST_ERROR = ?, "
-								+ "MESSAGE_KEY = NULL WHERE ID = ?" + AND_PHASE + "= " + MessageRows.WAITING,
-						MessageRows.FAILED, message.processId(), message.name(), message.body(), attempts, error, id));
+								+ "MESSAGE_KEY = ? WHERE ID = ?" + AND_PHASE + "= " + MessageRows.WAITING,
+						MessageRows.FAILED, message.processId(), message.name(), message.body(), attempts, error,
+						new SqlParameterValue(Types.VARCHAR, message.key()), id));
 	}
 
 	@Override
