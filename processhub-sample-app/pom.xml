@@ -125,7 +125,7 @@
 				</configuration>
 				<executions>
 					<execution>
-						<!-- Used only with -Dspring.aot.enabled=true; see docs/advanced/aot.md. -->
+						<!-- Used only with -Dspring.aot.enabled=true; see docs/operate/deployment.md. -->
 						<id>process-aot</id>
 						<goals>
 							<goal>process-aot</goal>

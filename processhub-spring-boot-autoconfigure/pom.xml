@@ -338,7 +338,7 @@
 						</configuration>
 					</execution>
 					<execution>
-						<!-- What strategies of others are tested with; see docs/advanced/custom-strategies.md. -->
+						<!-- What strategies of others are tested with; see docs/advanced/extending.md. -->
 						<id>test-jar</id>
 						<goals>
 							<goal>test-jar</goal>

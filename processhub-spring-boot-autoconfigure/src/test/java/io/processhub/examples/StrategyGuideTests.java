@@ -55,7 +55,7 @@ class StrategyGuideTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "advanced/placement.md", "advanced/replication.md", "advanced/migration.md",
-			"advanced/synchronization.md", "operate/failures.md", "advanced/custom-strategies.md" })
+			"operate/failures.md", "advanced/extending.md" })
 	void configurationsAreValid(String guide) throws IOException {
 		List<String> configurations = snippets(guide, "yaml");
 		assertThat(configurations).isNotEmpty();
@@ -63,7 +63,7 @@ class StrategyGuideTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "advanced/placement.md", "operate/failures.md", "advanced/custom-strategies.md" })
+	@ValueSource(strings = { "advanced/placement.md", "operate/failures.md", "advanced/extending.md" })
 	void javaIsInThisPackage(String guide) throws IOException {
 		String sources = sources();
 		assertThat(snippets(guide, "java")).isNotEmpty()

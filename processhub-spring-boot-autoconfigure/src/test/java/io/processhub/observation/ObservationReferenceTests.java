@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ObservationReferenceTests {
 
-	private static final Path GUIDE = Path.of("..", "docs", "operate/tracing.md");
+	private static final Path GUIDE = Path.of("..", "docs", "operate/observability.md");
 
 	private static final String BEGIN = "<!-- begin: made from HubObservationDocumentation -->\n";
 

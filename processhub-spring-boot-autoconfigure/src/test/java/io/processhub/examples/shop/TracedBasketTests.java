@@ -24,7 +24,7 @@ import io.processhub.test.ProcessHubTester;
 import static org.mockito.BDDMockito.given;
 
 /**
- * The examples of docs/operate/tracing.md.
+ * The examples of docs/operate/observability.md.
  */
 @ProcessHubTest(properties = "processhub.observations.enabled=true")
 class TracedBasketTests {
