@@ -136,8 +136,8 @@ class StoreGuideTests {
 	}
 
 	private void runDocumented(DatabaseServer server, String product, String redirect) throws Exception {
-		String[] command = documented("operate/database.md", product + ".*`(.+ " + redirect + " hub.sql)`")
-			.split(" ", 2);
+		String[] command = documented("operate/database.md", product + ".*`(.+ " + redirect + " hub.sql)`").split(" ",
+				2);
 		String address = (product.equals("PostgreSQL") ? " -h 127.0.0.1 -U postgres -p "
 				: " --no-defaults -h 127.0.0.1 -u root -P ")
 				+ URI.create(server.url().substring("jdbc:".length())).getPort();
