@@ -19,6 +19,7 @@ import io.processhub.engine.routing.RoutedMessage;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.observation.MethodFigures;
+import io.processhub.process.RequestOptions;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.CommitFaults;
@@ -149,9 +150,14 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	}
 
 	@Override
-	public void request(StoredSender requester, @Nullable String recipient, Object message,
-			@Nullable Duration timeout) {
-		this.hub.messages().requests().request(requester, recipient, message, timeout);
+	public void request(StoredSender requester, @Nullable String recipient, Object message, @Nullable Duration timeout,
+			@Nullable RequestOptions options) {
+		this.hub.messages().requests().request(requester, recipient, message, timeout, options);
+	}
+
+	@Override
+	public void cancelRequest(StoredSender requester, String name) {
+		this.hub.messages().requests().cancel(requester, name);
 	}
 
 	@Override

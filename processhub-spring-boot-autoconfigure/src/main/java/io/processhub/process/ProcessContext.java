@@ -316,6 +316,52 @@ public interface ProcessContext {
 	}
 
 	/**
+	 * Send a {@linkplain #request(String, Object) request} that can be
+	 * {@linkplain #cancelRequest cancelled}.
+	 * @param id the id of the recipient
+	 * @param message the request
+	 * @param options the name and further options
+	 * @throws IllegalStateException if the store or a node of the hub does not support
+	 * cancellation
+	 */
+	default void request(String id, Object message, RequestOptions options) {
+		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
+	}
+
+	/**
+	 * Send a {@linkplain #request(String, Object, RequestOptions) request with options}
+	 * to a {@link io.processhub.annotation.HubTask} method.
+	 * @param task the argument of the method
+	 * @param options the name and further options
+	 */
+	default void request(Object task, RequestOptions options) {
+		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
+	}
+
+	/**
+	 * Cancel the open requests that this process has made under a name, if there are any.
+	 * The cancellation is committed together with the state, and no attempt begins
+	 * afterwards. Each request still has an outcome: its reply or failure if that is
+	 * stored first, and otherwise a {@linkplain RequestFailure#isCancelled()
+	 * cancellation}.
+	 * @param name the {@linkplain RequestOptions#named name} of the requests
+	 * @throws IllegalStateException unless called where a request can be made
+	 */
+	default void cancelRequest(String name) {
+		throw new UnsupportedOperationException("cancelRequest() is not implemented by " + getClass().getName());
+	}
+
+	/**
+	 * Return the number of requests for which this process has received neither a reply
+	 * nor a failure, such as a timeout. In an {@code @OnReply} or {@code @OnFailure}
+	 * method, the number excludes the request that is being handled.
+	 * @return the number of requests, with or without options
+	 */
+	default int openRequests() {
+		return 0;
+	}
+
+	/**
 	 * Return the last item that a subscriber received before its stream was interrupted.
 	 * After a move, a crash or a failover, a streaming method is invoked again for each
 	 * subscriber, and can resume after this item. The item is available only while that

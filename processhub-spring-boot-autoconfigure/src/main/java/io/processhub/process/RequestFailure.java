@@ -6,6 +6,7 @@
 package io.processhub.process;
 
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +27,18 @@ public final class RequestFailure {
 
 	private final int attempts;
 
-	private RequestFailure(List<String> exceptionTypes, String message, int attempts) {
+	private final boolean outcomeUnknown;
+
+	private final boolean cancelled;
+
+	private RequestFailure(List<String> exceptionTypes, String message, int attempts, boolean outcomeUnknown,
+			boolean cancelled) {
 		Assert.notNull(message, "'message' must not be null");
 		this.exceptionTypes = List.copyOf(exceptionTypes);
 		this.message = message;
 		this.attempts = attempts;
+		this.outcomeUnknown = outcomeUnknown;
+		this.cancelled = cancelled;
 	}
 
 	/**
@@ -43,7 +51,7 @@ public final class RequestFailure {
 	 */
 	public static RequestFailure of(List<String> exceptionTypes, String message, int attempts) {
 		Assert.notEmpty(exceptionTypes, "'exceptionTypes' must not be empty");
-		return new RequestFailure(exceptionTypes, message, attempts);
+		return new RequestFailure(exceptionTypes, message, attempts, false, false);
 	}
 
 	/**
@@ -52,17 +60,39 @@ public final class RequestFailure {
 	 * @return the failure
 	 */
 	public static RequestFailure outcomeUnknown(String message) {
-		return new RequestFailure(List.of(), message, 0);
+		return new RequestFailure(List.of(), message, 0, true, false);
+	}
+
+	/**
+	 * Create the failure of a request that has been cancelled.
+	 * @param message the reason
+	 * @param outcomeUnknown whether an attempt had begun
+	 * @return the failure
+	 */
+	public static RequestFailure cancelled(String message, boolean outcomeUnknown) {
+		return new RequestFailure(List.of(), message, 0, outcomeUnknown, true);
+	}
+
+	/**
+	 * Return whether the request has been cancelled, either
+	 * {@linkplain ProcessContext#cancelRequest explicitly} or
+	 * {@linkplain RequestOptions#cancelOnTimeout() by its timeout}.
+	 * @return whether the request has been cancelled
+	 * @see #isOutcomeUnknown()
+	 */
+	public boolean isCancelled() {
+		return this.cancelled;
 	}
 
 	/**
 	 * Return whether the request may have succeeded, or may still succeed. That is the
-	 * case after a timeout, after the request has been deleted, and if the reply cannot
-	 * be stored.
-	 * @return {@code false} if the last attempt has thrown an exception
+	 * case after a timeout, after the request has been deleted, if an attempt had begun
+	 * before a cancellation, and if the reply cannot be stored.
+	 * @return {@code false} if the last attempt has thrown an exception, or if the
+	 * request was cancelled before its first attempt
 	 */
 	public boolean isOutcomeUnknown() {
-		return this.exceptionTypes.isEmpty();
+		return this.outcomeUnknown;
 	}
 
 	/**
@@ -77,14 +107,16 @@ public final class RequestFailure {
 
 	/**
 	 * Return the class name of the exception of the last attempt.
-	 * @return the name, or {@code null} if the outcome is unknown
+	 * @return the name, or {@code null} if the outcome is unknown or the request was
+	 * cancelled
 	 */
 	public @Nullable String exceptionType() {
-		return isOutcomeUnknown() ? null : this.exceptionTypes.get(0);
+		return this.exceptionTypes.isEmpty() ? null : this.exceptionTypes.get(0);
 	}
 
 	/**
-	 * Return the message of the exception, or the reason why the outcome is unknown.
+	 * Return the message of the exception, or the reason for a failure without an
+	 * exception.
 	 * @return the message
 	 */
 	public String message() {
@@ -93,7 +125,7 @@ public final class RequestFailure {
 
 	/**
 	 * Return the number of failed attempts.
-	 * @return the number, or 0 if the outcome is unknown
+	 * @return the number, or 0 if the outcome is unknown or the request was cancelled
 	 */
 	public int attempts() {
 		return this.attempts;
@@ -101,7 +133,8 @@ public final class RequestFailure {
 
 	@Override
 	public String toString() {
-		return (isOutcomeUnknown() ? "Outcome unknown" : exceptionType()) + ": " + this.message;
+		return (isOutcomeUnknown() ? "Outcome unknown" : Objects.requireNonNullElse(exceptionType(), "Not started"))
+				+ ": " + this.message;
 	}
 
 }

@@ -64,6 +64,15 @@ public final class OpenRequests {
 				+ this.numbered.open().size();
 	}
 
+	/**
+	 * Count the requests for which no failure has been reported. The others may be closed
+	 * without invoking a handler, so a fan-in must not wait for them.
+	 */
+	public int countAwaited() {
+		return (int) OpenRequest.listed(this.reminders).stream().filter((request) -> !request.failureReported()).count()
+				+ this.numbered.open().size() - this.numbered.failureReported().size();
+	}
+
 	public boolean isFull() {
 		// The first condition avoids a scan of the reminders
 		return this.reminders.byName().size() + this.numbered.open().size() >= CAPACITY && count() >= CAPACITY;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 import io.processhub.store.MessageStore.Slice;
@@ -175,6 +176,44 @@ public interface WorkflowMessageStore extends MessageStore {
 	 */
 	default boolean cancelsTimeouts() {
 		return false;
+	}
+
+	/**
+	 * Return whether this store implements {@link #beginRequests} and
+	 * {@link #cancelRequests}. When such a store removes a process that has
+	 * {@linkplain RequestKeys#prefixOf(String) requests}, it must add their
+	 * {@link RequestCancellation} in the same commit. This method does not block.
+	 * @return {@code false} by default
+	 */
+	default boolean supportsRequestOptions() {
+		return false;
+	}
+
+	/**
+	 * Admit attempts of requests, and {@linkplain RequestKeys#toBegun record} that in
+	 * their keys. A request is refused if it is not waiting, is locked, or is covered by
+	 * a {@linkplain RequestCancellation#prefixesFor stored cancellation}.
+	 * @param hub the hub id
+	 * @param ids the ids of messages that have {@link RequestKeys}
+	 * @return the ids of the admitted requests
+	 */
+	default Set<Long> beginRequests(String hub, Collection<Long> ids) {
+		throw new UnsupportedOperationException("beginRequests() is not implemented by " + getClass().getName());
+	}
+
+	/**
+	 * In one commit, {@linkplain #complete complete} some of the waiting, delayed and
+	 * failed messages that cancellations cover, and delete the cancellations that cover
+	 * none. The hub repeats the call for the rest.
+	 * @param hub the hub id
+	 * @param cancellations the cancellations
+	 * @param outcomes returns the outcome of a message, if it needs one. The key of that
+	 * message must not change until the commit
+	 * @return the ids of the completed messages
+	 */
+	default Set<Long> cancelRequests(String hub, List<RequestCancellation> cancellations,
+			BiFunction<RequestCancellation, StoredMessage, Optional<NewMessage>> outcomes) {
+		throw new UnsupportedOperationException("cancelRequests() is not implemented by " + getClass().getName());
 	}
 
 	/**

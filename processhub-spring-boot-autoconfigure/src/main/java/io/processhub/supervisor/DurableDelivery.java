@@ -140,7 +140,7 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	boolean isDeliverableTo(Instance instance) {
-		return this.recipient.is(instance) && !this.stored.isDeleted();
+		return this.recipient.is(instance) && this.stored.tryBegin();
 	}
 
 	/**

@@ -28,9 +28,11 @@ public interface DurableMessage {
 	int attempt();
 
 	/**
-	 * Return whether this message is known to have been deleted since it was read.
+	 * Begin this attempt, unless the message has been deleted or cancelled since it was
+	 * read. Blocks if the message is a request with options.
+	 * @return {@code false} if the message is to be left in the store
 	 */
-	boolean isDeleted();
+	boolean tryBegin();
 
 	HandledMessage removal();
 

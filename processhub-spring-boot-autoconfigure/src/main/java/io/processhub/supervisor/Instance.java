@@ -26,6 +26,7 @@ import io.processhub.process.HubRunnable;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessStart;
 import io.processhub.process.ProcessTimer;
+import io.processhub.process.RequestOptions;
 import io.processhub.process.When;
 import io.processhub.state.EncodedState;
 import io.processhub.state.JsonStateSerializer;
@@ -579,10 +580,40 @@ final class Instance implements ProcessContext, InstanceHandle {
 		sendRequest(null, task, timeout);
 	}
 
+	@Override
+	public void request(String id, Object message, RequestOptions options) {
+		Assert.notNull(id, "'id' must not be null");
+		sendNamedRequest(id, message, options);
+	}
+
+	@Override
+	public void request(Object task, RequestOptions options) {
+		sendNamedRequest(null, task, options);
+	}
+
+	@Override
+	public void cancelRequest(String name) {
+		Assert.hasText(name, "'name' must not be empty");
+		this.cell.context.listener.cancelRequest(StoredSender.forRequest(this), name);
+	}
+
+	@Override
+	public int openRequests() {
+		synchronized (this.cell) {
+			return this.cell.reminders().isEmpty() ? 0 : this.cell.reminderScheduler().requests().countAwaited();
+		}
+	}
+
+	private void sendNamedRequest(@Nullable String id, Object message, RequestOptions options) {
+		Assert.notNull(message, "The request must not be null");
+		Assert.notNull(options, "'options' must not be null");
+		this.cell.context.listener.request(StoredSender.forRequest(this), id, message, options.timeout(), options);
+	}
+
 	private void sendRequest(@Nullable String id, Object message, @Nullable Duration timeout) {
 		Assert.notNull(message, "The request must not be null");
 		Assert.isTrue(timeout == null || isPositive(timeout), "'timeout' must be positive");
-		this.cell.context.listener.request(StoredSender.forRequest(this), id, message, timeout);
+		this.cell.context.listener.request(StoredSender.forRequest(this), id, message, timeout, null);
 	}
 
 	@Override

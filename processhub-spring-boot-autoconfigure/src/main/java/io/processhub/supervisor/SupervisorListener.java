@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageSerializationException;
 import io.processhub.observation.MethodFigures;
+import io.processhub.process.RequestOptions;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.StateWriter;
 
@@ -85,8 +86,12 @@ public interface SupervisorListener {
 	 * Send a durable request, which is committed with the state of the requester.
 	 * @param recipient the id of a process, or {@code null} if the message is a task
 	 */
-	default void request(StoredSender requester, @Nullable String recipient, Object message,
-			@Nullable Duration timeout) {
+	default void request(StoredSender requester, @Nullable String recipient, Object message, @Nullable Duration timeout,
+			@Nullable RequestOptions options) {
+		throw new UnsupportedOperationException("This supervisor has no durable messages");
+	}
+
+	default void cancelRequest(StoredSender requester, String name) {
 		throw new UnsupportedOperationException("This supervisor has no durable messages");
 	}
 

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +35,8 @@ import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
 import io.processhub.store.Replacement;
+import io.processhub.store.RequestCancellation;
+import io.processhub.store.RequestKeys;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.WorkflowMessageStore;
@@ -100,7 +103,7 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 			this.keyed.reportIfDifferent(hub, message, old.processId(), old.name());
 		}
 		else if (replacement.spares(holder.id)) {
-			holder.message = new NewMessage(old.processId(), null, old.name(), old.body(), old.sentAt(), old.dueAt());
+			holder.setKey(null);
 		}
 		else {
 			entries(hub).remove(holder.id);
@@ -311,6 +314,54 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
+	public boolean supportsRequestOptions() {
+		return true;
+	}
+
+	@Override
+	public synchronized Set<Long> beginRequests(String hub, Collection<Long> ids) {
+		List<RequestCancellation> cancellations = find(hub, MessageStatus.WAITING,
+				RequestCancellation.RECIPIENT::equals)
+			.map((entry) -> RequestCancellation.of(entry.id, entry.message.body()))
+			.toList();
+		Set<Long> admitted = new HashSet<>();
+		for (long id : ids) {
+			Entry entry = entries(hub).get(id);
+			if (entry != null && entry.status == MessageStatus.WAITING
+					&& cancellations.stream().noneMatch((each) -> each.covers(id, entry.message.key()))) {
+				entry.setKey(RequestKeys.toBegun(Objects.requireNonNull(entry.message.key()), id));
+				admitted.add(id);
+			}
+		}
+		return admitted;
+	}
+
+	@Override
+	public synchronized Set<Long> cancelRequests(String hub, List<RequestCancellation> cancellations,
+			BiFunction<RequestCancellation, StoredMessage, Optional<NewMessage>> outcomes) {
+		Set<Long> completed = new LinkedHashSet<>();
+		for (RequestCancellation cancellation : cancellations) {
+			for (Entry entry : List.copyOf(entries(hub).values())) {
+				if (cancellation.covers(entry.id, entry.message.key())) {
+					add(hub, outcomes.apply(cancellation, entry.stored()).stream().toList());
+					drop(hub, entry.id);
+					completed.add(entry.id);
+				}
+			}
+			drop(hub, cancellation.id());
+		}
+		return completed;
+	}
+
+	synchronized void onProcessRemoved(String hub, String processId, Instant now) {
+		String prefix = RequestKeys.prefixOf(processId);
+		RequestCancellation all = new RequestCancellation(Long.MAX_VALUE, prefix);
+		if (entries(hub).values().stream().anyMatch((entry) -> all.covers(entry.id, entry.message.key()))) {
+			add(hub, List.of(RequestCancellation.toMessage(prefix, Long.toString(this.lastId), now)));
+		}
+	}
+
+	@Override
 	public synchronized boolean setTaskPaused(String hub, String task, boolean paused) {
 		Set<String> tasks = this.pausedTasks.computeIfAbsent(hub, (key) -> new HashSet<>());
 		if (paused) {
@@ -409,6 +460,11 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 		void become(@Nullable MessageStatus status, @Nullable Instant dueAt) {
 			this.status = status;
 			this.dueAt = dueAt;
+		}
+
+		void setKey(@Nullable String key) {
+			NewMessage old = this.message;
+			this.message = new NewMessage(old.processId(), key, old.name(), old.body(), old.sentAt(), old.dueAt());
 		}
 
 		StoredMessage stored() {

@@ -181,6 +181,9 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 				entry.removedAt = System.nanoTime();
 				entry.state = StoredState.NONE;
 				entry.spec = new byte[0];
+				if (this.messages != null) {
+					this.messages.onProcessRemoved(hub, request.id(), now());
+				}
 			}
 			else if (request.epoch() == entry.epoch) {
 				entries(hub).remove(request.id());

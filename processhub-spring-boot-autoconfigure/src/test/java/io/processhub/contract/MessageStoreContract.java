@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -32,6 +34,8 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.QueueRead;
 import io.processhub.store.RemoveRequest;
+import io.processhub.store.RequestCancellation;
+import io.processhub.store.RequestKeys;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateCommit.Change;
@@ -75,6 +79,64 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		assertThat(store.recipients(this.hub, "", 10).items()).isEmpty();
 		store.setTaskPaused(this.hub, "a", false);
 		assertThat(store.findPausedTasks(this.hub, Set.of("a"))).isEmpty();
+	}
+
+	@Test
+	void cancellationRefusesAndReplacesOnlyEarlierRequests() {
+		WorkflowMessageStore store = withRequestOptions();
+		String prefix = RequestKeys.prefixOf("requester", "step");
+		add(keyed(prefix + "x", "begun"), keyed(prefix + "y", "waiting"));
+		List<Long> earlier = waiting("a").stream().map(StoredMessage::id).toList();
+		assertThat(store.beginRequests(this.hub, earlier.subList(0, 1))).containsExactly(earlier.get(0));
+		add(RequestCancellation.toMessage(prefix, "1", NOW),
+				keyed(RequestKeys.toBegun(prefix + "z", earlier.get(0)) + ":result", "placeholder"));
+		add(IntStream.range(0, 260).mapToObj((i) -> keyed(prefix + i, "later")).toArray(NewMessage[]::new));
+		assertThat(store.beginRequests(this.hub, earlier)).isEmpty();
+		assertThat(store.beginRequests(this.hub, List.of(waiting("a").get(3).id()))).hasSize(1);
+		store.fail(this.hub, earlier.get(0), 1, "failed", NOW);
+		assertThat(applyCancellations(store)).isEqualTo(3);
+		assertThat(texts(waiting("requester"))).containsExactlyInAnyOrder("[begun] true", "[waiting] false",
+				"[placeholder] true");
+		add(RequestCancellation.toMessage(prefix, "2", NOW));
+		assertThat(applyCancellations(store)).isEqualTo(260);
+	}
+
+	@Test
+	void removalOfAProcessCancelsItsRequests() {
+		WorkflowMessageStore store = withRequestOptions();
+		for (String id : List.of("running", "passivated", "expired", "successor")) {
+			takeUnder(10, id);
+			add(keyed(RequestKeys.prefixOf(id, "step") + "x", id));
+		}
+		store().remove(this.hub,
+				List.of(new RemoveRequest("running", 1, 0, 0), new RemoveRequest("successor", 2, 0, 0)));
+		store().sleep(this.hub, List.of(new SleepRequest("passivated", 10, null)));
+		store().removeAsleep(this.hub, List.of("passivated", "successor"));
+		optional(store(), WorkflowProcessStore.class).removeIf(this.hub, List.of("expired"),
+				(process, passivated) -> true);
+		assertThat(store.beginRequests(this.hub, waiting("a").stream().map(StoredMessage::id).toList())).hasSize(1);
+		applyCancellations(store);
+		assertThat(texts(waiting("a"))).containsExactly("successor");
+	}
+
+	private WorkflowMessageStore withRequestOptions() {
+		WorkflowMessageStore store = optional(messages(), WorkflowMessageStore.class);
+		assumeSupported(store, store.supportsRequestOptions(), "supportsRequestOptions");
+		return store;
+	}
+
+	private int applyCancellations(WorkflowMessageStore store) {
+		List<RequestCancellation> cancellations = waiting(RequestCancellation.RECIPIENT).stream()
+			.map((message) -> RequestCancellation.of(message.id(), message.body()))
+			.toList();
+		return cancellations.isEmpty() ? 0
+				: store
+					.cancelRequests(this.hub, cancellations,
+							(cancellation,
+									request) -> Optional.of(message("requester",
+											texts(List.of(request)) + " "
+													+ RequestKeys.hasBegun(Objects.requireNonNull(request.key())))))
+					.size() + applyCancellations(store);
 	}
 
 	@Test

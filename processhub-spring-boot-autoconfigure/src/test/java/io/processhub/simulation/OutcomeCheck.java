@@ -70,6 +70,14 @@ final class OutcomeCheck {
 
 	void executing(Step step, StepExecution execution) {
 		this.executions.computeIfAbsent(step, (key) -> new ArrayList<>()).add(execution);
+		if (this.cluster.plan() instanceof CancellationsPlan) {
+			Requester.Journal journal = read(this.cluster.store().state(HUB, step.requester()), Requester.Journal.class,
+					Requester.Journal.EMPTY);
+			if (!journal.steps().contains(step) || journal.cancelled().contains(step.number())) {
+				this.cluster.ledger()
+					.violated("D11", step + " began after its cancellation, or the deletion of its requester");
+			}
+		}
 	}
 
 	/**
@@ -124,7 +132,7 @@ final class OutcomeCheck {
 	}
 
 	private List<Step> checkRequester(StoredState state, boolean living, Set<Integer> applied) {
-		Requester.Journal journal = read(state, Requester.Journal.class, new Requester.Journal(List.of(), List.of()));
+		Requester.Journal journal = read(state, Requester.Journal.class, Requester.Journal.EMPTY);
 		int mayBeOpen = 0;
 		for (Step step : journal.steps()) {
 			List<StepExecution> runs = this.executions.getOrDefault(step, List.of());
@@ -132,7 +140,12 @@ final class OutcomeCheck {
 					runs.stream().filter((run) -> applied.contains(run.number())).toList(),
 					journal.deliveries().stream().filter((each) -> each.step() == step.number()).toList());
 			this.cluster.ledger().coverage().count(Coverage.Check.OUTCOMES, !isExempt(step));
-			if (!isExempt(step) && this.cluster.store().hasFailedAfterLostRuns(this.keys.get(step))) {
+			boolean cancelled = journal.cancelled().contains(step.number());
+			if (this.cluster.plan() instanceof CancellationsPlan && history.endsWithCancellation(cancelled, living)) {
+				history.checkCancellation(cancelled || !living);
+				history.checkTimelyReply(this.cluster.store().repliedAt(this.keys.get(step)));
+			}
+			else if (!isExempt(step) && this.cluster.store().hasFailedAfterLostRuns(this.keys.get(step))) {
 				history.checkLostRuns(living);
 			}
 			else if (!isExempt(step)) {
@@ -190,6 +203,28 @@ final class OutcomeCheck {
 				.filter((each) -> each.outcome().equals(Requester.Delivery.UNKNOWN))
 				.forEach((each) -> require(each.millis() >= due - CLOCK_DIFFERENCE_MILLIS,
 						() -> "timed out early: " + this));
+		}
+
+		/**
+		 * Return whether a cancellation has been reported, or may have ended the request
+		 * after its timeout or its requester.
+		 */
+		boolean endsWithCancellation(boolean cancelled, boolean living) {
+			List<String> outcomes = outcomes();
+			return outcomes.contains(Requester.Delivery.ABORTED) || outcomes.contains(Requester.Delivery.PREVENTED)
+					|| (!living && outcomes.isEmpty())
+					|| ((cancelled || !living) && this.step.timeout() > 0 && !this.step.options().isCancelOnTimeout()
+							&& outcomes.equals(List.of(Requester.Delivery.UNKNOWN)));
+		}
+
+		void checkCancellation(boolean requested) {
+			require(this.applied.size() <= 1 && this.deliveries.size() <= 1,
+					() -> "applied or reported twice: " + this);
+			require(this.runs.isEmpty() || !outcomes().contains(Requester.Delivery.PREVENTED),
+					() -> "ran, but was reported as not run: " + this);
+			require(requested || (this.step.options().isCancelOnTimeout() && this.deliveries.get(0)
+				.millis() >= this.step.madeAt() + this.step.timeout() - CLOCK_DIFFERENCE_MILLIS),
+					() -> "cancelled without a reason: " + this);
 		}
 
 		void checkLostRuns(boolean living) {

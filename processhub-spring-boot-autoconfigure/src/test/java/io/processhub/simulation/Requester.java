@@ -8,6 +8,8 @@ package io.processhub.simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 import io.processhub.annotation.OnFailure;
@@ -34,6 +36,8 @@ final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecy
 	private final List<Step> steps = new ArrayList<>();
 
 	private final List<Delivery> deliveries = new ArrayList<>();
+
+	private final Set<Integer> cancelled = new TreeSet<>();
 
 	private final SimulatedCluster cluster;
 
@@ -80,6 +84,15 @@ final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecy
 		names.forEach(context::cancelReminder);
 	}
 
+	@OnMessage
+	void cancel(String name, ProcessContext context) {
+		context.cancelRequest(name);
+		this.steps.stream()
+			.filter((step) -> step.options().name().equals(name))
+			.map(Step::number)
+			.forEach(this.cancelled::add);
+	}
+
 	@OnReply
 	void replied(Step step, Integer execution, ProcessContext context) {
 		receive(step, "reply " + execution, context);
@@ -87,6 +100,10 @@ final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecy
 
 	@OnFailure
 	void failed(Step step, RequestFailure failure, ProcessContext context) {
+		if (failure.isCancelled()) {
+			receive(step, failure.isOutcomeUnknown() ? Delivery.ABORTED : Delivery.PREVENTED, context);
+			return;
+		}
 		receive(step, failure.isOutcomeUnknown() ? Delivery.UNKNOWN
 				: failure.exceptionType() + " at attempt " + failure.attempts(), context);
 	}
@@ -106,7 +123,10 @@ final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecy
 		Step step = this.cluster.workflows().newStep(context.id());
 		this.steps.add(step);
 		Duration timeout = Duration.ofMillis(step.timeout());
-		if (step.targetsTask() && timeout.isZero()) {
+		if (this.cluster.plan() instanceof CancellationsPlan) {
+			requestWithOptions(step, context);
+		}
+		else if (step.targetsTask() && timeout.isZero()) {
 			context.request(step);
 		}
 		else if (step.targetsTask()) {
@@ -117,6 +137,22 @@ final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecy
 		}
 		else {
 			context.request(step.recipient(), step, timeout);
+		}
+	}
+
+	private void requestWithOptions(Step step, ProcessContext context) {
+		if (step.targetsTask()) {
+			context.request(step, step.options());
+		}
+		else {
+			context.request(step.recipient(), step, step.options());
+		}
+		if (this.random.chance(0.15)) {
+			cancel(step.options().name(), context);
+		}
+		else if (this.random.chance(0.6)) {
+			context.scheduleOnce(Duration.ofMillis(1 + this.random.nextInt(1 << this.random.nextInt(11))),
+					step.options().name());
 		}
 	}
 
@@ -131,21 +167,29 @@ final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecy
 
 	@Override
 	public Journal handoverState() {
-		return new Journal(List.copyOf(this.steps), List.copyOf(this.deliveries));
+		return new Journal(List.copyOf(this.steps), List.copyOf(this.deliveries), List.copyOf(this.cancelled));
 	}
 
 	@Override
 	public void restoreState(Journal state) {
 		this.steps.addAll(state.steps());
 		this.deliveries.addAll(state.deliveries());
+		this.cancelled.addAll(state.cancelled());
 	}
 
-	record Journal(List<Step> steps, List<Delivery> deliveries) {
+	record Journal(List<Step> steps, List<Delivery> deliveries, List<Integer> cancelled) {
+
+		static final Journal EMPTY = new Journal(List.of(), List.of(), List.of());
+
 	}
 
 	record Delivery(int step, String outcome, long millis) {
 
 		static final String UNKNOWN = "unknown";
+
+		static final String ABORTED = "cancelled after an attempt began";
+
+		static final String PREVENTED = "cancelled before the first attempt";
 
 	}
 

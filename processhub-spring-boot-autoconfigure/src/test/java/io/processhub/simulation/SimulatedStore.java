@@ -215,7 +215,8 @@ class SimulatedStore extends InMemoryProcessStore {
 							arguments);
 					return switch (method.getName()) {
 						case "transaction" -> null;
-						case "cancelsTimeouts" -> request.get();
+						case "cancelsTimeouts", "supportsRequestOptions" -> request.get();
+						case "beginRequests" -> maybe(() -> beginRequests(listOf(Long.class, arguments[1])));
 						case "add" -> addMaybe(request);
 						case "save" -> withReads(arguments, () -> commit(listOf(StateCommit.class, arguments[1])));
 						case "complete" ->
@@ -223,6 +224,10 @@ class SimulatedStore extends InMemoryProcessStore {
 						default -> maybe(request);
 					};
 				});
+	}
+
+	Set<Long> beginRequests(List<Long> ids) {
+		return reliableMessages().beginRequests(HUB, ids);
 	}
 
 	private Object addMaybe(Supplier<Object> request) {

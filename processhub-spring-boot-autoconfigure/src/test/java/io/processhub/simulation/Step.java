@@ -5,6 +5,10 @@
 
 package io.processhub.simulation;
 
+import java.time.Duration;
+
+import io.processhub.process.RequestOptions;
+
 /**
  * A request of a {@link Requester}.
  *
@@ -18,6 +22,17 @@ package io.processhub.simulation;
 record Step(int number, String requester, String recipient, Behavior behavior, long madeAt, int timeout) {
 
 	static final int MAX_ATTEMPTS = 3;
+
+	/**
+	 * Return the options of this step in a {@link CancellationsPlan}.
+	 */
+	RequestOptions options() {
+		RequestOptions options = RequestOptions.named("step-" + this.number % 3);
+		if (this.timeout == 0) {
+			return options;
+		}
+		return ((this.timeout % 2 == 0) ? options.cancelOnTimeout() : options).timeout(Duration.ofMillis(this.timeout));
+	}
 
 	boolean targetsTask() {
 		return !this.recipient.startsWith(Responder.TYPE);

@@ -5,12 +5,20 @@
 
 package io.processhub.simulation;
 
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import io.processhub.store.RequestCancellation;
+import io.processhub.store.WorkflowMessageStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,6 +50,49 @@ class WorkflowSimulationTests {
 	@Test
 	void invariantsHoldWithTimeoutsAndDeletions() {
 		assertInvariants("workflows with deletions", new DeletionsPlan());
+	}
+
+	@Test
+	void invariantsHoldWithCancellations() {
+		assertInvariants("workflows with cancellations", new CancellationsPlan());
+	}
+
+	@Test
+	void admissionThatIgnoresCancellationsIsFound() {
+		assertAdmissionBugIsFound("began after its cancellation", (store, ids) -> {
+			store.beginRequests("sim", ids);
+			return store.findExisting("sim", ids);
+		});
+	}
+
+	@Test
+	void admissionThatIsNotRecordedIsFound() {
+		assertAdmissionBugIsFound("reported as not run",
+				(store, ids) -> store.readAfter("sim", RequestCancellation.RECIPIENT, 0, 1).items().isEmpty()
+						? store.findExisting("sim", ids) : Set.of());
+	}
+
+	private static void assertAdmissionBugIsFound(String symptom,
+			BiFunction<WorkflowMessageStore, List<Long>, Set<Long>> admission) {
+		SimulationPlan plan = new CancellationsPlan() {
+
+			@Override
+			SimulatedStore store(SimulatedWorld world) {
+				return new SimulatedStore(world) {
+
+					@Override
+					Set<Long> beginRequests(List<Long> ids) {
+						return admission.apply(reliableMessages(), ids);
+					}
+
+				};
+			}
+
+		};
+		assertThat(IntStream.range(0, 60)
+			.anyMatch((seed) -> String.valueOf(SimulationRun.of(plan.course(seed), plan).failure()).contains(symptom)))
+			.as(symptom)
+			.isTrue();
 	}
 
 	@Test

@@ -100,6 +100,10 @@ abstract class Clerk {
 
 	@OnFailure
 	void failed(Request request, RequestFailure failure, ProcessContext context) throws Exception {
+		if (failure.isCancelled()) {
+			log((failure.isOutcomeUnknown() ? "aborted " : "prevented ") + request.name(), context);
+			return;
+		}
 		log((failure.isOutcomeUnknown() ? "unknown "
 				: failure.isCausedBy(Declined.class) ? "declined " : "failed " + failure.attempts() + " times ")
 				+ request.name(), context);

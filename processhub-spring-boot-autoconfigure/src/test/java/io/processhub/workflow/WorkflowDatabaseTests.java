@@ -53,6 +53,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.process.RequestOptions;
 import io.processhub.process.StateProjection;
 import io.processhub.process.TaskContext;
 import io.processhub.testing.transaction.DatabaseCluster;
@@ -75,6 +76,7 @@ import static io.processhub.workflow.Steps.throwing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -190,6 +192,70 @@ class WorkflowDatabaseTests {
 			assertOutcome("failed 1 times");
 			assertThat(ledger(this.name)).containsExactly("attempt 1");
 			assertThat(log("atomic-to-" + this.name)).containsExactly(this.name);
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void cancellationThatRacesWithRepliesReportsEveryStepThatRan(boolean tasks) throws Exception {
+			String recipient = tasks ? "task" : "atomic-to-" + this.name;
+			startOnFirstNode(tasks ? queueOf(new Jobs.Job("")) : ProcessSpec.of(recipient, "atomic"));
+			String requester = "atomic-" + this.name;
+			log(requester);
+			this.cluster.move(requester, 1);
+			List<String> names = IntStream.range(0, 40).mapToObj((i) -> this.name + "-" + i).toList();
+			CountDownLatch racing = new CountDownLatch(5);
+			CompletableFuture<Void> committed = new CompletableFuture<>();
+			names.subList(0, 20).forEach((step) -> this.steps.on(step, (run) -> racing.countDown()));
+			// At most three of these steps can begin before the commit, because they keep
+			// their places until then
+			List<String> blocking = names.subList(20, 40);
+			blocking.forEach((step) -> this.steps.on(step, (run) -> committed.join()));
+			inHandler(requester, (run) -> names.forEach((step) -> RequestCancellationTests.request(run.context(),
+					recipient, step, RequestOptions.named("step"))));
+			inHandler(requester, (run) -> {
+				racing.await();
+				run.context().cancelRequest("step");
+			});
+			committed.complete(null);
+			awaitMessages();
+			assertThat(blocking).filteredOn((step) -> !this.steps.runs(step).isEmpty())
+				.hasSizeLessThanOrEqualTo(tasks ? 3 : 1);
+			List<String> log = log(requester);
+			for (String step : names) {
+				assertThat(log).filteredOn((entry) -> entry.endsWith(step))
+					.singleElement()
+					.isIn("aborted " + step, (this.steps.runs(step).isEmpty() ? "prevented " : "reply ") + step);
+			}
+			assertThat(log).contains("prevented " + names.get(39));
+		}
+
+		@Test
+		void cancellationIsRolledBackWithItsTransaction() {
+			String requester = "atomic-" + this.name;
+			inHandler(requester,
+					(run) -> run.context().request(this.name, new Work(this.name), RequestOptions.named("step")));
+			assertThatThrownBy(() -> inHandler(requester, (run) -> {
+				run.context().cancelRequest("step");
+				run.context().checkpoint();
+				throw new Declined();
+			})).hasMessageContaining("Declined");
+			this.hub.start(ProcessSpec.of(this.name, "stored")).join().orThrow();
+			assertOutcome("reply");
+		}
+
+		@Test
+		void deletionOfAProjectedRequesterCancelsItsRequest() {
+			inHandler("listed-" + this.name,
+					(run) -> run.context()
+						.request(this.name, new Work(this.name),
+								RequestOptions.named("step").timeout(Duration.ofDays(1)).cancelOnTimeout()));
+			this.hub.stop("listed-" + this.name).join().orThrow();
+			awaitMessages();
+		}
+
+		private void inHandler(String id, Steps.Step step) {
+			this.steps.once("ask", step);
+			this.hub.call(id, new Work("ask")).join();
 		}
 
 		@Test

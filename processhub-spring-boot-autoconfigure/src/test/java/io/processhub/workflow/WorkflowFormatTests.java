@@ -14,6 +14,8 @@ import javax.sql.DataSource;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -90,6 +92,20 @@ class WorkflowFormatTests {
 	void endOfAStreamIsAFailureForARequesterThatExpectsAValue() {
 		execute("workflows-stream.sql");
 		assertWorkflowEndsWith(List.of("ask", "unknown a", "declined b", "unknown c", "reply c"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void storedRequestIsCancelledByItsNameOrItsTimeout(boolean byName) {
+		execute("workflows-cancellation.sql");
+		application(this.url).run((context) -> {
+			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+			context.getBean(Steps.class).on("cancel", (run) -> run.context().cancelRequest("step"));
+			(byName ? hub.call("stored-1", "cancel") : hub.repeatMessage(3)).join();
+			await().atMost(Duration.ofMinutes(1))
+				.untilAsserted(() -> assertThat(hub.<List<String>>call("stored-1", new Read()).join())
+					.contains("prevented b", "aborted c"));
+		});
 	}
 
 	@Test

@@ -110,9 +110,14 @@ final class BatchDelivery {
 
 	private CompletionStage<Boolean> prepare(List<StoredMessage> batch) {
 		List<CompletableFuture<Boolean>> stored = new ArrayList<>();
+		ReceivedMessage previous = null;
 		for (StoredMessage message : batch) {
 			ReceivedMessage received = new ReceivedMessage(this.messages, this.processId, this.recipient.storeEpoch(),
 					message, this.recipient.type().handlers());
+			if (previous != null) {
+				received.follow(previous);
+			}
+			previous = received;
 			DurableDelivery delivery = new DurableDelivery(this.recipient, received);
 			this.deliveries.add(delivery);
 			stored.add(this.results.record(received, delivery.result()).toCompletableFuture());

@@ -184,7 +184,7 @@ final class DurableMessageSerializer {
 	 */
 	Object message(MessageDocument json, MessageHandlers handlers) {
 		String method = json.method();
-		if (method == null) {
+		if (method == null || json.workflow() != null) {
 			return single(json, (json.workflow() != null) ? json.header().type() : json.type(), handlers);
 		}
 		Class<?> through = handlers.implemented(json.type());

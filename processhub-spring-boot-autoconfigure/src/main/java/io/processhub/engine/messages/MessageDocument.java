@@ -5,12 +5,18 @@
 
 package io.processhub.engine.messages;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+
+import io.processhub.process.RequestFailure;
+import io.processhub.process.RequestOptions;
+import io.processhub.store.RequestKeys;
 
 /**
  * The parsed body of a durable message, whose payload is still JSON. The components are
@@ -25,8 +31,24 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 	 */
 	private static final String WORKFLOW_TYPE = "io.processhub.RequestOfALaterRelease";
 
+	/**
+	 * The type of a request with options, which also has a method. A node of release
+	 * {@code 841127b0} would run a plain request without recording the attempt. Instead,
+	 * that node fails with "The process does not implement" and this text.
+	 */
+	private static final String OPTIONS_TYPE = "RequestOptions; upgrade ProcessHub on all nodes";
+
+	private static final String KEY_PREFIX = "keyPrefix=";
+
+	private static final String DEADLINE = "deadline=";
+
+	private static final String UNTIL_COMPLETE = "untilComplete=";
+
+	private static final String CANCELLED_AFTER_BEGIN = "cancelledAfterBegin=";
+
 	MessageDocument withHeader(WorkflowHeader header) {
-		return new MessageDocument(WORKFLOW_TYPE, null, this.parameters,
+		boolean guarded = header.kind() == WorkflowHeader.Kind.REQUEST && option(KEY_PREFIX).isPresent();
+		return new MessageDocument(guarded ? OPTIONS_TYPE : WORKFLOW_TYPE, guarded ? "request" : null, this.parameters,
 				(header.kind() != WorkflowHeader.Kind.CLOSE || header.result() != null) ? List.of(this.values.get(0))
 						: List.of(),
 				this.context, this.trace, header);
@@ -55,8 +77,67 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 	 * letter.
 	 */
 	MessageDocument withRequestKey(String key) {
-		return new MessageDocument(this.type, this.method, List.of(key), this.values, this.context, this.trace,
-				this.workflow);
+		return withParameter(key);
+	}
+
+	private MessageDocument withParameter(String parameter) {
+		return new MessageDocument(this.type, this.method,
+				Stream.concat(this.parameters.stream(), Stream.of(parameter)).toList(), this.values, this.context,
+				this.trace, this.workflow);
+	}
+
+	/**
+	 * Return a copy of this request with options, which follow the idempotency key in the
+	 * parameters.
+	 * @param deadline the time at which the request is cancelled, if any
+	 */
+	MessageDocument withOptions(RequestOptions options, @Nullable Instant deadline) {
+		MessageDocument copy = (this.parameters.isEmpty() ? withRequestKey(header().id()) : this)
+			.withParameter(
+					KEY_PREFIX + RequestKeys.prefixOf(Objects.requireNonNull(header().requester()), options.name()))
+			.withParameter(UNTIL_COMPLETE + options.isUntilComplete());
+		return ((deadline != null) ? copy.withParameter(DEADLINE + deadline) : copy).withHeader(header());
+	}
+
+	private Optional<String> option(String prefix) {
+		return this.parameters.stream()
+			.filter((parameter) -> parameter.startsWith(prefix))
+			.map((parameter) -> parameter.substring(prefix.length()))
+			.findFirst();
+	}
+
+	/**
+	 * Return the initial key of the row, if this message is a request with options.
+	 */
+	Optional<String> cancellableKey() {
+		return request() ? option(KEY_PREFIX).map((prefix) -> prefix + header().id()) : Optional.empty();
+	}
+
+	Optional<Instant> deadline() {
+		return option(DEADLINE).map(Instant::parse);
+	}
+
+	boolean untilComplete() {
+		return option(UNTIL_COMPLETE).map(Boolean::valueOf).orElse(false);
+	}
+
+	/**
+	 * Return the outcome of this cancelled request or watchdog, which release
+	 * {@code 841127b0} reads as an unknown outcome.
+	 */
+	MessageDocument toCancellation(String reason, boolean begun) {
+		return withParameter(CANCELLED_AFTER_BEGIN + begun).toOutcome(WorkflowHeader.Kind.FAILURE,
+				WorkflowHeader.Result.unknown(reason));
+	}
+
+	RequestFailure toFailure() {
+		WorkflowHeader.Result result = header().result();
+		if (result == null) {
+			return RequestFailure.outcomeUnknown(errorText().orElseThrow());
+		}
+		return option(CANCELLED_AFTER_BEGIN)
+			.map((begun) -> RequestFailure.cancelled(result.text(), Boolean.parseBoolean(begun)))
+			.orElseGet(result::toFailure);
 	}
 
 	Optional<String> requestKey() {

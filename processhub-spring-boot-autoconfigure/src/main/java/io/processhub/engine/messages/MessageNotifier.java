@@ -35,6 +35,7 @@ import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
 import io.processhub.store.NewMessage;
 import io.processhub.store.QueueHead;
+import io.processhub.store.RequestCancellation;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.Backoff;
 import io.processhub.wire.WireReader;
@@ -177,6 +178,9 @@ public final class MessageNotifier {
 			if (id.equals(WorkflowMessages.HELD)) {
 				this.messages.forwardHeld();
 			}
+			else if (id.equals(RequestCancellation.RECIPIENT)) {
+				this.messages.canceller().trigger();
+			}
 			else if (record != null && record.state() != ProcessState.FAILED) {
 				byNode.computeIfAbsent(record.node(), (node) -> new ArrayList<>()).add(recipient);
 			}
@@ -283,7 +287,7 @@ public final class MessageNotifier {
 		if (record != null && record.state() != ProcessState.FAILED) {
 			return isStranded(record);
 		}
-		return !id.equals(WorkflowMessages.HELD)
+		return !id.equals(WorkflowMessages.HELD) && !id.equals(RequestCancellation.RECIPIENT)
 				&& (this.context.onDemand(id) == null || this.unstartable.contains(id));
 	}
 

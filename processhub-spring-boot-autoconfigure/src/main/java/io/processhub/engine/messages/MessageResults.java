@@ -96,7 +96,7 @@ public final class MessageResults {
 
 	private CompletionStage<Boolean> finish(Delivery delivery, Result result) {
 		if (result == Result.UNHANDLED) {
-			return CompletableFuture.completedStage(false);
+			return delivery.message.whenRedeliverable().thenApply((ready) -> false);
 		}
 		if (result == Result.UNCLAIMED) {
 			return this.table.changeWithRetries(

@@ -29,7 +29,7 @@ enum OutcomeType {
 	/** The handler has thrown an exception, but its transaction has committed. */
 	COMMITTED_EXCEPTION,
 
-	/** The request has been deleted or its handler lost, so no reply can follow. */
+	/** The request was deleted or cancelled, or its handler lost. No reply can follow. */
 	ABANDONED,
 
 	/** The timeout has elapsed. */

@@ -9,6 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,7 @@ import io.processhub.logging.ErrorText;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.NewMessage;
+import io.processhub.store.RequestKeys;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.DurableMessage;
 import io.processhub.supervisor.handler.HandlerMethod;
@@ -40,6 +44,12 @@ public final class ReceivedMessage implements DurableMessage {
 	private volatile @Nullable NewMessage reply;
 
 	private volatile boolean checkpointed;
+
+	/**
+	 * The wait that follows a refused admission of this message, or of an earlier one of
+	 * its batch.
+	 */
+	private AtomicReference<@Nullable CompletionStage<?>> refusal = new AtomicReference<>();
 
 	private final WorkflowMessages messages;
 
@@ -92,7 +102,7 @@ public final class ReceivedMessage implements DurableMessage {
 	 */
 	private @Nullable String senderKey() {
 		String key = this.stored.key();
-		return (key == null || key.startsWith(NewMessage.OUTCOME_KEY_PREFIX)
+		return (key == null || RequestKeys.matches(key) || key.startsWith(NewMessage.OUTCOME_KEY_PREFIX)
 				|| key.startsWith(NewMessage.TIMEOUT_KEY_PREFIX)) ? null : key;
 	}
 
@@ -102,8 +112,46 @@ public final class ReceivedMessage implements DurableMessage {
 	}
 
 	@Override
-	public boolean isDeleted() {
-		return this.messages.deletions().isDeleted(id());
+	public boolean tryBegin() {
+		if (this.refusal.get() != null || this.messages.deletions().isDeleted(id())) {
+			return false;
+		}
+		MessageDocument parsed = RequestKeys.matches(this.stored.key()) ? tryParse() : null;
+		if (parsed != null && parsed.request()) {
+			this.refusal.set(this.messages.admission().begin(id(), parsed));
+		}
+		return this.refusal.get() == null;
+	}
+
+	/**
+	 * Keep this message from overtaking the previous one of its batch if that is not
+	 * admitted.
+	 */
+	void follow(ReceivedMessage previous) {
+		this.refusal = previous.refusal;
+	}
+
+	/**
+	 * Return a stage that completes when this unhandled message may be read again.
+	 */
+	CompletionStage<?> whenRedeliverable() {
+		CompletionStage<?> wait = this.refusal.get();
+		return (wait != null) ? wait : CompletableFuture.completedStage(null);
+	}
+
+	/**
+	 * Return the key under which a cancellation finds a message that takes the place of
+	 * this request with options.
+	 */
+	String placeholderKey(String purpose) {
+		return RequestKeys.toBegun(document().cancellableKey().orElseThrow(), id()) + ":" + purpose;
+	}
+
+	private @Nullable MessageDocument tryParse() {
+		if (this.document == null) {
+			this.document = serializer().tryParse(this.stored.body()).orElse(null);
+		}
+		return this.document;
 	}
 
 	@Override
@@ -195,7 +243,9 @@ public final class ReceivedMessage implements DurableMessage {
 		WorkflowHeader header = document().header();
 		WorkflowHeader.Result result = WorkflowHeader.Result
 			.unknown("The recipient has committed its state, but has not replied");
-		NewMessage watchdog = this.messages.create(document().withHeader(header.toWatchdog(result)), MISSING_REPLY);
+		NewMessage watchdog = this.messages.create(document().withHeader(header.toWatchdog(result)),
+				document().cancellableKey().isPresent() ? MISSING_REPLY.key(placeholderKey("watchdog"))
+						: MISSING_REPLY);
 		// A handler that hangs blocks the watchdog, so the request also needs a timeout
 		return header.expected().timeout() ? List.of(watchdog) : List.of(watchdog, this.messages
 			.create(document().toOutcome(WorkflowHeader.Kind.MISSING, result), MISSING_REPLY.key(header.timeoutKey())));
@@ -248,8 +298,7 @@ public final class ReceivedMessage implements DurableMessage {
 	 * a failure while its successor handles the request.
 	 */
 	@Nullable CompletedMessage toFailed(Throwable error) {
-		MessageDocument parsed = (this.document != null) ? this.document
-				: serializer().tryParse(this.stored.body()).orElse(null);
+		MessageDocument parsed = tryParse();
 		if (parsed == null || !parsed.request() || (this.messages.hasOlderNodes()
 				&& (!isFailureExpected() || error instanceof UnrecordedResultException))) {
 			return null;

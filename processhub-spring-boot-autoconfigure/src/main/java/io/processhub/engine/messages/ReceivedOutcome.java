@@ -51,15 +51,9 @@ final class ReceivedOutcome implements OutcomeType.Requester {
 	RequestOutcome read() {
 		return switch (this.type.actionFor(this)) {
 			case ON_REPLY -> read(this.handlers.replies(), null);
-			case ON_FAILURE -> read(this.handlers.failures(), failure());
+			case ON_FAILURE -> read(this.handlers.failures(), this.document.toFailure());
 			case IGNORE, PASS_ON -> RequestOutcome.IGNORED;
 		};
-	}
-
-	private RequestFailure failure() {
-		WorkflowHeader.Result result = this.header.result();
-		return (result != null) ? result.toFailure()
-				: RequestFailure.outcomeUnknown(this.document.errorText().orElseThrow());
 	}
 
 	private RequestOutcome read(OutcomeHandlers methods, @Nullable RequestFailure failure) {

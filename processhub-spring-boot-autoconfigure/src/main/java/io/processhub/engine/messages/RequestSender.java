@@ -6,6 +6,7 @@
 package io.processhub.engine.messages;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +22,12 @@ import org.springframework.util.Assert;
 
 import io.processhub.SendOptions;
 import io.processhub.engine.support.HubContext;
+import io.processhub.process.RequestOptions;
 import io.processhub.state.OpenRequest;
 import io.processhub.store.NewMessage;
+import io.processhub.store.RequestCancellation;
+import io.processhub.store.RequestKeys;
+import io.processhub.store.WorkflowMessageStore;
 import io.processhub.supervisor.DurableDelivery.Content;
 import io.processhub.supervisor.StoredSender;
 import io.processhub.supervisor.definition.TaskType;
@@ -71,10 +76,13 @@ public final class RequestSender {
 	 * requester's state.
 	 * @param processId the recipient, or {@code null} if the message is a task
 	 */
-	public void request(StoredSender requester, @Nullable String processId, Object message,
-			@Nullable Duration timeout) {
+	public void request(StoredSender requester, @Nullable String processId, Object message, @Nullable Duration timeout,
+			@Nullable RequestOptions options) {
 		// Fail now if the store could not commit the outcome
 		this.messages.table().workflows();
+		if (options != null) {
+			check(options, processId == null);
+		}
 		String recipient = (processId != null) ? processId : queueOf(message);
 		MessageHandlers handlers = requester.handlers();
 		WorkflowHeader.Expected expected = new WorkflowHeader.Expected(
@@ -88,20 +96,62 @@ public final class RequestSender {
 		boolean guessable = UUID.fromString(id).getMostSignificantBits() != random.getMostSignificantBits();
 
 		this.sender.send(recipient, message, (content) -> write(content, id, recipient, requester.id(), expected),
-				(request) -> commit(requester, guessable ? request.withRequestKey(random.toString()) : request,
-						timeout));
+				(request) -> commit(requester, guessable ? request.withRequestKey(random.toString()) : request, timeout,
+						options));
 	}
 
-	private CompletionStage<Void> commit(StoredSender requester, MessageDocument request, @Nullable Duration timeout) {
+	private void check(RequestOptions options, boolean task) {
+		Assert.isTrue(!options.isCancelOnTimeout() || options.timeout() != null,
+				"RequestOptions.cancelOnTimeout() needs a timeout; add timeout(Duration)");
+		Assert.isTrue(!options.isUntilComplete() || !task,
+				"A task replies with its return value; remove RequestOptions.untilComplete(), or send the request to a process");
+		checkStore();
+		Assert.state(!this.messages.hasOlderNodes(),
+				() -> "Hub '%s' has nodes of an earlier release, which cannot cancel requests. Upgrade ProcessHub on all nodes before using RequestOptions"
+					.formatted(this.context.hubId()));
+	}
+
+	private void checkStore() {
+		WorkflowMessageStore store = this.messages.table().workflows();
+		Assert.state(store.supportsRequestOptions(),
+				() -> "RequestOptions and cancelRequest() need supportsRequestOptions(), which is not implemented by "
+						+ store.getClass().getName());
+	}
+
+	/**
+	 * Add the cancellation of the requests with a name to the next commit of the
+	 * requester's state.
+	 */
+	public void cancel(StoredSender requester, String name) {
+		checkStore();
+		include(requester, RequestCancellation.toMessage(RequestKeys.prefixOf(requester.id(), name),
+				randomUuid().toString(), this.messages.table().now()));
+	}
+
+	private CompletionStage<Void> commit(StoredSender requester, MessageDocument plain, @Nullable Duration timeout,
+			@Nullable RequestOptions options) {
+		Instant deadline = (timeout != null && options != null && options.isCancelOnTimeout())
+				? SendOptions.durable().after(timeout).dueAt(this.messages.table().now()) : null;
+		MessageDocument request = (options != null) ? plain.withOptions(options, deadline) : plain;
 		WorkflowHeader header = request.header();
 		NewMessage message = this.messages.create(request);
 		requester.open(new OpenRequest(header.id(), header.displayName(), header.recipient(), message.sentAt(), false));
-		if (timeout != null) {
+		if (timeout != null && deadline == null) {
 			requester.include(this.messages.create(
 					request.toOutcome(WorkflowHeader.Kind.TIMEOUT,
 							WorkflowHeader.Result.unknown("No reply within " + timeout)),
 					SendOptions.durable().after(timeout).key(header.timeoutKey())));
 		}
+		CompletionStage<Void> sent = include(requester, message);
+		if (deadline != null) {
+			// A cancellation covers only the messages that precede it
+			requester.include(RequestCancellation.toMessage(request.cancellableKey().orElseThrow(), header.timeoutKey(),
+					message.sentAt(), deadline));
+		}
+		return sent;
+	}
+
+	private CompletionStage<Void> include(StoredSender requester, NewMessage message) {
 		return requester.include(message).thenAccept((committed) -> {
 			if (committed) {
 				this.notifier.onMessageSent(message);

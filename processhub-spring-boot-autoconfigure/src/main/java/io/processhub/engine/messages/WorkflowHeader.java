@@ -38,7 +38,7 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 	private static final String WATCHDOG_PREFIX = "watchdog:";
 
 	WorkflowHeader toOutcome(Kind kind, @Nullable Result result) {
-		return new WorkflowHeader(kind, this.id, this.type, this.recipient, this.requester, this.expected, result);
+		return new WorkflowHeader(kind, requestId(), this.type, this.recipient, this.requester, this.expected, result);
 	}
 
 	/**
@@ -51,6 +51,10 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 				this.expected, result);
 	}
 
+	String requestId() {
+		return watchdog() ? this.id.substring(WATCHDOG_PREFIX.length()) : this.id;
+	}
+
 	boolean watchdog() {
 		return this.id.startsWith(WATCHDOG_PREFIX);
 	}
@@ -60,8 +64,8 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 	 * so that a requester without a handler does not ignore it.
 	 */
 	WorkflowHeader fromWatchdog() {
-		return new WorkflowHeader(Kind.FAILURE, this.id.substring(WATCHDOG_PREFIX.length()), this.type, this.recipient,
-				this.requester, new Expected(this.expected.reply(), true, this.expected.timeout()), this.result);
+		return new WorkflowHeader(Kind.FAILURE, requestId(), this.type, this.recipient, this.requester,
+				new Expected(this.expected.reply(), true, this.expected.timeout()), this.result);
 	}
 
 	boolean outcome() {

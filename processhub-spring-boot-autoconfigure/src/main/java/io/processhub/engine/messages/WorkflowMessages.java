@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
@@ -30,6 +31,7 @@ import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.NewMessage;
+import io.processhub.store.RequestKeys;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.definition.ProcessType;
@@ -60,6 +62,10 @@ public final class WorkflowMessages {
 
 	private final MessageDeletions deletions;
 
+	private final RequestCanceller canceller;
+
+	private final RequestAdmission admission;
+
 	private final BooleanSupplier olderNodes;
 
 	private final boolean storeCancelsTimeouts;
@@ -76,6 +82,8 @@ public final class WorkflowMessages {
 		this.deletions = deletions;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 		this.notifier = notifier;
+		this.canceller = new RequestCanceller(context, this, table);
+		this.admission = new RequestAdmission(context, table, this.canceller, this.warnings);
 		this.forwarding = new CoalescingTask(context.background(), "Forwarding requests", this::forwardNext);
 	}
 
@@ -89,6 +97,14 @@ public final class WorkflowMessages {
 
 	public TaskReader taskReader() {
 		return this.taskReader;
+	}
+
+	RequestCanceller canceller() {
+		return this.canceller;
+	}
+
+	RequestAdmission admission() {
+		return this.admission;
 	}
 
 	RateLimitedLog warnings() {
@@ -115,8 +131,17 @@ public final class WorkflowMessages {
 	}
 
 	NewMessage create(MessageDocument document) {
+		return create(document, UnaryOperator.identity());
+	}
+
+	private NewMessage create(MessageDocument document, UnaryOperator<String> cancellableKey) {
 		// Release 841127b0 finds the key of a request only in its row
-		return create(document, document.requestKey().map(SendOptions.durable()::key).orElse(SendOptions.durable()));
+		return create(document,
+				document.cancellableKey()
+					.map(cancellableKey)
+					.or(document::requestKey)
+					.map(SendOptions.durable()::key)
+					.orElse(SendOptions.durable()));
 	}
 
 	NewMessage create(MessageDocument document, SendOptions options) {
@@ -204,9 +229,11 @@ public final class WorkflowMessages {
 			return;
 		}
 		WorkflowHeader.Result failure = Objects.requireNonNull(header.result());
-		NewMessage request = create(outcome
-			.withHeader(new WorkflowHeader(WorkflowHeader.Kind.REQUEST, header.id(), header.type(), header.recipient(),
-					header.requester(), new WorkflowHeader.Expected(header.expected().reply(), false, false), null)));
+		NewMessage request = create(
+				outcome.withHeader(new WorkflowHeader(WorkflowHeader.Kind.REQUEST, header.id(), header.type(),
+						header.recipient(), header.requester(),
+						new WorkflowHeader.Expected(header.expected().reply(), false, false), null)),
+				(key) -> RequestKeys.toBegun(key, id));
 		MessageTable.writeError(outcome.errorText().orElseGet(failure.toFailure()::toString), failure.types().get(0),
 				(error) -> this.table.workflows().replaceWithDeadLetter(hub, id, request, failure.attempts(), error));
 		this.warnings.warn(

@@ -131,7 +131,7 @@ final class TaskExecution {
 	}
 
 	private void run() {
-		if (this.cancellation.isCancelled() || this.message.isDeleted()) {
+		if (this.cancellation.isCancelled() || !this.message.tryBegin()) {
 			skip();
 			return;
 		}

@@ -8,6 +8,8 @@ package io.processhub.store.jdbc;
 import java.util.Objects;
 import java.util.function.Supplier;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+
 /**
  * Runs statements with planner settings that make PostgreSQL use indexes. The message
  * table is usually almost empty when PostgreSQL collects its statistics, so the resulting
@@ -38,6 +40,19 @@ final class IndexedAccess {
 
 	<T> T change(Supplier<T> change) {
 		return with(BY_INDEX, change);
+	}
+
+	<T> T changeInIndexOrder(Supplier<T> change) {
+		return with(IN_INDEX_ORDER, change);
+	}
+
+	/**
+	 * Apply the settings to the rest of the store's current transaction.
+	 */
+	void applyTo(JdbcTemplate jdbc) {
+		if (this.transaction.isPostgresql()) {
+			jdbc.execute(IN_INDEX_ORDER.substring("; ".length()));
+		}
 	}
 
 	private <T> T with(String settings, Supplier<T> action) {

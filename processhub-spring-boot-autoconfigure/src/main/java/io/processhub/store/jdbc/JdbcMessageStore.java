@@ -19,9 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,7 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.QueueHead;
 import io.processhub.store.QueueRead;
 import io.processhub.store.Replacement;
+import io.processhub.store.RequestCancellation;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.UncertainCommitException;
@@ -71,6 +74,8 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	private final DueMessages due;
 
 	private final PausedTasks pauses;
+
+	private final CancellableRequests requests;
 
 	private final LockTimeouts locks;
 
@@ -105,6 +110,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 		this.access = new IndexedAccess(transaction);
 		this.due = new DueMessages(jdbc, this.access, table);
 		this.pauses = new PausedTasks(jdbc, this.access, table);
+		this.requests = new CancellableRequests(table, rows);
 		this.locks = transaction.locks();
 		this.settled = new SettledIds(jdbc, table);
 		this.polls = new IncrementalPolls(jdbc, transaction, table, this.settled, clock);
@@ -346,6 +352,22 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	@Override
 	public boolean cancelsTimeouts() {
 		return true;
+	}
+
+	@Override
+	public boolean supportsRequestOptions() {
+		return true;
+	}
+
+	@Override
+	public Set<Long> beginRequests(String hub, Collection<Long> ids) {
+		return this.access.change(() -> this.requests.begin(this.jdbc, hub, ids));
+	}
+
+	@Override
+	public Set<Long> cancelRequests(String hub, List<RequestCancellation> cancellations,
+			BiFunction<RequestCancellation, StoredMessage, Optional<NewMessage>> outcomes) {
+		return this.access.changeInIndexOrder(() -> this.requests.cancel(this.jdbc, hub, cancellations, outcomes));
 	}
 
 	@Override

@@ -99,6 +99,8 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 
 	private final MessageRows messageRows;
 
+	private final CancellableRequests requests;
+
 	private final MessageStore messages;
 
 	private final @Nullable String noMessages;
@@ -157,6 +159,7 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states, keys);
 		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, applicationDataSource,
 				tablePrefix + "MESSAGE", this.messageRows, this.batches, this.markers, this.joined, clock);
+		this.requests = new CancellableRequests(tablePrefix + "MESSAGE", this.messageRows);
 		this.noMessages = noMessages;
 	}
 
@@ -232,7 +235,21 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 						.filter((request) -> request.epoch() != 0)
 						.map((request) -> new Object[] { request.id(), hub, request.incarnation(), request.epoch() })
 						.toList());
+			cancelRequests(this.jdbc, hub,
+					ended.stream()
+						.filter((request) -> isRemovedBy(request, rows.get(request.id())))
+						.map(RemoveRequest::id)
+						.toList());
 		});
+	}
+
+	/**
+	 * Return whether a removal has matched and therefore locked a row. A new process may
+	 * take any other tombstone at any time.
+	 */
+	private static boolean isRemovedBy(RemoveRequest request, @Nullable Row row) {
+		return row != null && row.phase() == REMOVED
+				&& (row.incarnation() == request.incarnation() || row.epoch() < request.below());
 	}
 
 	@Override
@@ -258,18 +275,37 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 
 	@Override
 	public Set<String> removeAsleep(String hub, Collection<String> ids) {
-		return this.passivated.remove(hub, ids);
+		return this.passivated.remove(hub, ids, (ended) -> cancelRequests(this.jdbc, hub, ended));
 	}
 
 	@Override
 	public List<StoredProcess> removeIf(String hub, Collection<String> ids,
 			BiPredicate<StoredProcess, Boolean> condition) {
-		long now = this.clock.millis();
 		List<StoredProcess> ended = (transaction() instanceof JdbcStoreTransaction open)
-				? this.removed.removeIf(open.forWrite(), hub, ids, condition, now) : this.transaction.change(hub,
-						ids.stream(), () -> this.removed.removeIf(this.jdbc, hub, ids, condition, now));
+				? removeIf(open.forWrite(), hub, ids, condition)
+				: this.transaction.change(hub, ids.stream(), () -> removeIf(this.jdbc, hub, ids, condition));
 		ended.forEach((process) -> this.states.acknowledged().forget(hub, process.id()));
 		return ended;
+	}
+
+	private List<StoredProcess> removeIf(JdbcTemplate jdbc, String hub, Collection<String> ids,
+			BiPredicate<StoredProcess, Boolean> condition) {
+		List<StoredProcess> ended = this.removed.removeIf(jdbc, hub, ids, condition, this.clock.millis());
+		cancelRequests(jdbc, hub, ended.stream().map(StoredProcess::id).toList());
+		return ended;
+	}
+
+	/**
+	 * Cancel the requests of processes that the current transaction has removed.
+	 */
+	private void cancelRequests(JdbcTemplate jdbc, String hub, Collection<String> ids) {
+		if (this.noMessages == null && !ids.isEmpty()) {
+			// The transaction of a projection keeps its planner settings
+			if (jdbc == this.jdbc) {
+				new IndexedAccess(this.transaction).applyTo(jdbc);
+			}
+			this.requests.cancelAll(jdbc, hub, ids, this.clock.instant());
+		}
 	}
 
 	@Override

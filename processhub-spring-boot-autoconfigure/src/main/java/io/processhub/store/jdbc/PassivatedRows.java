@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +80,7 @@ final class PassivatedRows {
 				JdbcProcessStore::process, until.toEpochMilli(), hub);
 	}
 
-	Set<String> remove(String hub, Collection<String> ids) {
+	Set<String> remove(String hub, Collection<String> ids, Consumer<Set<String>> beforeCommit) {
 		if (ids.isEmpty()) {
 			return Set.of();
 		}
@@ -99,6 +100,7 @@ final class PassivatedRows {
 							.map((id) -> new Object[] { RemovedRows.NO_SPEC, RemovedRows.wakeAtOf(now), now, id, hub })
 							.toList());
 			}
+			beforeCommit.accept(passivated);
 			return passivated;
 		});
 	}
