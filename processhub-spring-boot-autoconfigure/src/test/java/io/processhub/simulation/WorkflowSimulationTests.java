@@ -141,6 +141,12 @@ class WorkflowSimulationTests {
 		assertThat(SimulationRun.of(plan.course(1798597828), plan).failure()).isNull();
 	}
 
+	@Test
+	void grantsOfTwoSidesDoNotBeginTogetherAfterAnOutageOfTheStore() {
+		SimulationPlan plan = new DeletionsPlan();
+		assertThat(SimulationRun.of(plan.course(1798597729), plan).failure()).isNull();
+	}
+
 	private static void assertInvariants(String name, SimulationPlan plan) {
 		Coverage coverage = SimulationCheck.assertInvariants(name, plan, SEEDS);
 		assertThat(coverage.percent(Coverage.Check.OUTCOMES)).isGreaterThan(75);

@@ -111,6 +111,10 @@ final class TaskQueues {
 		return this.requestsByNode.computeIfAbsent(node, (key) -> new Permits(MAX_REQUESTS_PER_NODE));
 	}
 
+	boolean haveNodesChangedSince(long time) {
+		return this.nodesChangedAt - time > 0;
+	}
+
 	boolean haveNodesChangedRecently() {
 		return this.environment.context().now() - this.nodesChangedAt < RECENT_NANOS;
 	}
