@@ -171,10 +171,19 @@ public @interface HubProcess {
 	Durability durable() default Durability.AUTO;
 
 	/**
-	 * The version of the state class. Increase it when the class changes. A node with a
-	 * lower version then never takes over a process that has run on a node with this
-	 * version, because its older state class would discard the fields that were added
-	 * since.
+	 * The names of removed {@link ProcessState} fields whose saved values are to be
+	 * deleted. A process drops these values the next time that it saves its state. By
+	 * default, a saved field that the class lacks is kept and reported in the log,
+	 * because another release may need the value.
+	 * @return the names under which the fields were saved
+	 */
+	String[] droppedFields() default {};
+
+	/**
+	 * The version of the state. Increase it if older code must not read the state, for
+	 * example because a class within the state has gained a field that older code would
+	 * discard. A node with a lower version then never takes over a process that has run
+	 * on a node with this version.
 	 * @return the version, 1 or higher
 	 * @see io.processhub.process.StateUpgrade
 	 */

@@ -17,9 +17,10 @@ import java.lang.annotation.Target;
  * after the loss of the node.
  * <p>
  * The state is a JSON object of the annotated fields, including those of superclasses. A
- * field that is missing from the stored state keeps its initial value. Use
- * {@code @JsonAlias} to read a field that was stored under an earlier name. Only
- * collections and maps may be {@code final}; they are filled in place.
+ * field that is missing from the stored state keeps its initial value. A stored field
+ * that the class lacks is saved again unchanged, unless
+ * {@link HubProcess#droppedFields()} lists it. Use {@link FormerNames} to rename a field.
+ * Only collections and maps may be {@code final}; they are filled in place.
  *
  * @since 0.1.0
  */

@@ -115,7 +115,7 @@ public final class HubProcessScanner {
 					"Remove the blank, because the id would look like another one.");
 		}
 		HandlerMethods methods = HandlerMethods.of(this.beanFactory, beanName);
-		StateFields fields = StateFields.of(methods.userClass(), beanName, hub);
+		StateFields fields = StateFields.of(methods.userClass(), beanName, hub, annotation.droppedFields());
 		FoundType foundType = new FoundType(beanName, processType(methods, annotation, hub, type, fields),
 				annotation.argumentType(), methods.stateType(fields), id);
 		FoundType other = this.found.computeIfAbsent(hub, (each) -> new LinkedHashMap<>()).put(type, foundType);

@@ -37,6 +37,7 @@ import io.processhub.process.HandoverAware;
 import io.processhub.state.StateAccess;
 import io.processhub.store.NamedValues;
 import io.processhub.supervisor.handler.MessageTypes;
+import io.processhub.value.FieldNames;
 import io.processhub.value.SortedContainers;
 
 /**
@@ -52,11 +53,15 @@ final class StateFields implements StateAccess {
 
 	private final Class<?> userClass;
 
+	/**
+	 * The fields by the names under which they are written.
+	 */
 	private final Map<String, Field> fields;
 
+	private final UnknownFields unknown;
+
 	/**
-	 * Maps the former names of fields, declared with {@code @JsonAlias}, to their current
-	 * names.
+	 * Maps the other names under which a field is read to the name that is written.
 	 */
 	private final Map<String, String> aliases = new HashMap<>();
 
@@ -68,9 +73,10 @@ final class StateFields implements StateAccess {
 	 */
 	private final Set<InitialClasses> initialContainers = ConcurrentHashMap.newKeySet();
 
-	private StateFields(Class<?> userClass, Map<String, Field> fields) {
+	private StateFields(Class<?> userClass, Map<String, Field> fields, List<String> dropped) {
 		this.userClass = userClass;
 		this.fields = fields;
+		this.unknown = new UnknownFields(userClass, dropped);
 		fields.forEach((name, field) -> {
 			for (String alias : MergedAnnotations.from(field)
 				.get(ALIAS)
@@ -78,17 +84,20 @@ final class StateFields implements StateAccess {
 				.orElse(new String[0])) {
 				this.aliases.put(alias, name);
 			}
+			FieldNames.all(field).forEach((alias) -> this.aliases.put(alias, name));
 		});
+		this.aliases.keySet().removeAll(fields.keySet());
 	}
 
 	/**
 	 * Find and validate the state fields of a process class.
 	 * @return the fields, or {@code null} if the class has none
 	 */
-	static @Nullable StateFields of(Class<?> userClass, String beanName, String hub) {
+	static @Nullable StateFields of(Class<?> userClass, String beanName, String hub, String... dropped) {
 		Map<String, Field> fields = new LinkedHashMap<>();
 		for (Field field : annotatedFields(userClass)) {
-			Problem problem = problem(field, userClass, fields);
+			Problem problem = problem(field, userClass);
+			problem = (problem != null) ? problem : nameProblem(field, fields.values(), List.of(dropped));
 			if (problem != null) {
 				throw new HubConfigurationException(hub,
 						"The @ProcessState field '%s' of the @HubProcess bean '%s' %s.".formatted(field.getName(),
@@ -96,9 +105,15 @@ final class StateFields implements StateAccess {
 						"%s in %s.".formatted(problem.action(), field.getDeclaringClass().getName()));
 			}
 			field.setAccessible(true);
-			fields.put(field.getName(), field);
+			fields.put(FieldNames.all(field).get(0), field);
 		}
-		return fields.isEmpty() ? null : new StateFields(userClass, fields);
+		if (fields.isEmpty() && dropped.length > 0) {
+			throw new HubConfigurationException(hub,
+					"The @HubProcess bean '%s' sets 'droppedFields', but has no @ProcessState fields."
+						.formatted(beanName),
+					"Remove 'droppedFields'. Only @ProcessState fields are kept when the class lacks them.");
+		}
+		return fields.isEmpty() ? null : new StateFields(userClass, fields, List.of(dropped));
 	}
 
 	/**
@@ -111,7 +126,7 @@ final class StateFields implements StateAccess {
 		return marked;
 	}
 
-	private static @Nullable Problem problem(Field field, Class<?> userClass, Map<String, Field> others) {
+	private static @Nullable Problem problem(Field field, Class<?> userClass) {
 		if (HandoverAware.class.isAssignableFrom(userClass)) {
 			return new Problem(
 					"has no effect, because the class implements HandoverAware and hands over its state itself",
@@ -129,8 +144,29 @@ final class StateFields implements StateAccess {
 					"is final, so its state cannot be restored; only collections and maps can be restored in place",
 					"Remove 'final' (Kotlin: use 'var')");
 		}
-		return others.containsKey(field.getName())
-				? new Problem("has the name of another one in a subclass", "Rename it") : null;
+		return null;
+	}
+
+	private static @Nullable Problem nameProblem(Field field, Collection<Field> others, List<String> dropped) {
+		if (others.stream().anyMatch((other) -> other.getName().equals(field.getName()))) {
+			return new Problem("has the name of another one in a subclass", "Rename it");
+		}
+		for (String name : FieldNames.all(field)) {
+			if (name.isBlank()) {
+				return new Problem("has an empty former name", "Remove that name from @FormerNames");
+			}
+			if (dropped.contains(name)) {
+				return new Problem("has the name '%s', which 'droppedFields' lists".formatted(name),
+						"Give a new field another name, because old values may still be stored, or correct 'droppedFields'");
+			}
+			for (Field other : others) {
+				if (FieldNames.all(other).contains(name)) {
+					return new Problem("shares the name '%s' with the field '%s'".formatted(name, other.getName()),
+							"Use each current or former name for one field only");
+				}
+			}
+		}
+		return null;
 	}
 
 	private static boolean isInjected(Field field) {
@@ -164,7 +200,7 @@ final class StateFields implements StateAccess {
 		this.fields.forEach((name, field) -> {
 			Object initial = ReflectionUtils.getField(field, target);
 			if (isContainer(field) && initial != null) {
-				this.initialContainers.add(InitialClasses.of(name, initial));
+				this.initialContainers.add(InitialClasses.of(field.getName(), initial));
 			}
 			Object filled = Modifier.isFinal(field.getModifiers()) ? initial : this;
 			try {
@@ -180,7 +216,7 @@ final class StateFields implements StateAccess {
 				throw new IllegalStateException(
 						("The @ProcessState field '%s' of %s is final and cannot be filled. Initialize it "
 								+ "with a modifiable collection, such as a new ArrayList")
-							.formatted(name, field.getDeclaringClass().getName()),
+							.formatted(field.getName(), field.getDeclaringClass().getName()),
 						ex);
 			}
 		});
@@ -224,10 +260,11 @@ final class StateFields implements StateAccess {
 				if (Modifier.isFinal(field.getModifiers())) {
 					state.setFilling(name, NamedValues.Filling.REQUIRED);
 				}
-				else if (isLikeInitial(name, value)) {
+				else if (isLikeInitial(field.getName(), value)) {
 					state.setFilling(name, NamedValues.Filling.POSSIBLE);
 				}
 			});
+			state.setUnknown(StateFields.this.unknown.get(this.target));
 			return state;
 		}
 
@@ -238,6 +275,8 @@ final class StateFields implements StateAccess {
 				.stream()
 				.allMatch((field) -> field.getDeclaringClass().isInstance(state));
 			Map<?, ?> values = upgraded ? new Values(state).handoverState() : values(state);
+			StateFields.this.unknown.set(this.target,
+					(values instanceof NamedValues.Values read) ? read.getUnknown() : Map.of());
 			StateFields.this.fields.forEach((name, field) -> {
 				if (values.containsKey(name)) {
 					set(field, values.get(name), values instanceof NamedValues.Values known

@@ -41,9 +41,17 @@ public record StateSerializer(PersistenceSettings settings, PayloadCodec codec) 
 	}
 
 	/**
-	 * Encode a state so that nodes without a JSON serializer for the type can read it.
+	 * Convert a state for nodes that do not keep the type in the store. The JSON of
+	 * {@code @ProcessState} fields stays as it is, because only JSON preserves unknown
+	 * fields.
 	 */
-	public EncodedState encodeAsBinary(@Nullable Object state) {
+	public EncodedState toUnstored(EncodedState state) {
+		return (this.settings.access() != null && state.encoding() != EncodedState.Encoding.BINARY)
+				? new EncodedState(EncodedState.Encoding.UNSTORED_JSON, state.version(), state.bytes())
+				: encodeAsBinary(decode(state));
+	}
+
+	private EncodedState encodeAsBinary(@Nullable Object state) {
 		return new EncodedState(EncodedState.Encoding.BINARY, this.settings.version(), this.codec.encode(state));
 	}
 

@@ -68,6 +68,25 @@ public record NamedValues(Class<?> owner, Map<String, Type> types, Map<String, S
 
 		private transient @Nullable Map<String, Filling> fillings;
 
+		private transient @Nullable Map<String, ?> unknown;
+
+		/**
+		 * Return the stored values whose names the type does not have. A codec that has
+		 * read such values writes them back unchanged.
+		 * @return the values by name, in a form that only the codec interprets
+		 */
+		public Map<String, ?> getUnknown() {
+			return (this.unknown != null) ? this.unknown : Map.of();
+		}
+
+		/**
+		 * Set the stored values whose names the type does not have.
+		 * @param unknown the values by name
+		 */
+		public void setUnknown(Map<String, ?> unknown) {
+			this.unknown = unknown;
+		}
+
 		/**
 		 * Return whether a value is restored by filling a container.
 		 * @param name the name of the value

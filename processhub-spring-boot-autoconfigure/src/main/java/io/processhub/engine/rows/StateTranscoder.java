@@ -40,9 +40,9 @@ public record StateTranscoder(PayloadCodec codec) {
 	private static final Log logger = LogFactory.getLog(StateTranscoder.class);
 
 	/**
-	 * Convert the snapshot of a stored process to the binary form, which every node can
-	 * read. The result is flagged as already stored, so that a node which stores the type
-	 * ignores it and reads the row instead.
+	 * Convert the snapshot of a stored process to a form that every node can read. The
+	 * result is flagged as already stored, so that a node which stores the type ignores
+	 * it and reads the row instead.
 	 * @param type the type of the process
 	 * @param bytes the serialized snapshot, or {@code null}
 	 * @return the converted snapshot, or the given one if it cannot be converted
@@ -55,10 +55,10 @@ public record StateTranscoder(PayloadCodec codec) {
 			Snapshot snapshot = SnapshotFormat.read(bytes);
 			StateSerializer serializer = type.serializer(this.codec);
 			EncodedState state = snapshot.state();
-			return SnapshotFormat.writeAsStored(
-					snapshot.withState((state != null) ? serializer.encodeAsBinary(serializer.decode(state)) : null)
-						.withReminders(convert(snapshot.reminders(), type,
-								(message) -> new ReminderMessage(null, this.codec.encode(message)))));
+			return SnapshotFormat
+				.writeAsStored(snapshot.withState((state != null) ? serializer.toUnstored(state) : null)
+					.withReminders(convert(snapshot.reminders(), type,
+							(message) -> new ReminderMessage(null, this.codec.encode(message)))));
 		}
 		catch (RuntimeException | LinkageError ex) {
 			// Return the unconverted bytes. A node that cannot read them refuses to start

@@ -7,11 +7,9 @@ package io.processhub.store.jackson;
 
 import java.lang.reflect.Field;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
@@ -61,8 +59,7 @@ final class EnumModule extends SimpleModule {
 
 	private static boolean hasAlias(Enum<?> constant, String name) {
 		Field field = ReflectionUtils.findField(constant.getDeclaringClass(), constant.name());
-		JsonAlias alias = (field != null) ? field.getAnnotation(JsonAlias.class) : null;
-		return alias != null && List.of(alias.value()).contains(name);
+		return field != null && FormerNamesModule.aliasesOf(field).contains(name);
 	}
 
 	private static Optional<Enum<?>> find(Class<?> type, String name) {

@@ -10,6 +10,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 
+import io.processhub.value.FieldNames;
+
 /**
  * The {@link Plan} for an enum. A constant needs a type hint if the enum is not the
  * declared type, or if its JSON would be read back as another constant or could not be
@@ -33,7 +35,7 @@ final class EnumPlan extends Plan {
 		return Arrays.stream(type.getEnumConstants())
 			.map((constant) -> (declared.hasRawClass(type)
 					&& mappers.copy(constant, declared, releasedForm) == constant) ? null
-							: type.getName() + " " + ((Enum<?>) constant).name())
+							: type.getName() + " " + FieldNames.all((Enum<?>) constant).get(0))
 			.toArray(String[]::new);
 	}
 

@@ -110,6 +110,7 @@ final class ExactCodec implements StoreCodec, KeyModule.KeyCodec {
 		boolean named = root.type() instanceof NamedValues;
 		EnumModule.Output json = new EnumModule.Output();
 		JsonMapper mapper = this.mappers.writing(inspection.isReleasedForm());
+		boolean unknownEnumNames;
 		try (JsonGenerator generator = mapper.createGenerator(json)) {
 			if (named) {
 				generator.writeStartObject();
@@ -117,6 +118,7 @@ final class ExactCodec implements StoreCodec, KeyModule.KeyCodec {
 			for (RootPart part : root.parts()) {
 				part.write(value, generator, inspection);
 			}
+			unknownEnumNames = named && UnknownValue.writeAll(value, generator, inspection.hints());
 		}
 		catch (RuntimeException ex) {
 			json.checkLimit();
@@ -125,7 +127,7 @@ final class ExactCodec implements StoreCodec, KeyModule.KeyCodec {
 		TypeHints hints = inspection.hints();
 		boolean member = !hints.isEmpty() && (named || root.parts().get(0).slot().plan(value).ignoresUnknownMembers());
 		byte[] bytes = new StoredDocument(json.takeBytes(), hints.isEmpty() ? null : hints.toJson(mapper), member,
-				json.hasLabels(), named, false)
+				json.hasLabels() || (unknownEnumNames && !inspection.isReleasedForm()), named, false)
 			.toBytes();
 		if (inspection.needsReadBack()) {
 			readBack(value, bytes, root, inspection);
@@ -184,15 +186,15 @@ final class ExactCodec implements StoreCodec, KeyModule.KeyCodec {
 		if (hints == null || (type == Object.class && document.named())) {
 			ObjectReader reader = document.firstRelease() ? this.mappers.first().reader()
 					: this.mappers.reader(false, document.enumNames());
-			return new DocumentReader(reader, parsers).read(type, document.named());
+			return new DocumentReader(document, null, reader, parsers).read(type);
 		}
 		ObjectReader reader = this.mappers.reader(true, document.enumNames());
 		TypeHints.Node tree = TypeHints.parse(hints, this.mappers.current());
 		boolean split = type instanceof NamedValues named && named.types().size() > 1;
 		try (JsonParser json = parsers.apply(reader)) {
 			TokenBuffer tokens = HintedParser.merge(json, split ? tree.withoutHint() : tree);
-			return new DocumentReader(reader, (unused) -> tokens.asParser(json.objectReadContext())).read(type,
-					document.named());
+			return new DocumentReader(document, tree, reader, (unused) -> tokens.asParser(json.objectReadContext()))
+				.read(type);
 		}
 	}
 

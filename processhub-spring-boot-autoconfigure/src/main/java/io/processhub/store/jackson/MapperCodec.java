@@ -36,6 +36,8 @@ final class MapperCodec implements StoreCodec {
 
 	MapperCodec(JsonMapper mapper) {
 		this.mapper = mapper.rebuild()
+			.addModule(new FormerNamesModule())
+			.addHandler(new UnknownPropertyReporter())
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
 			.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
 			.build();
@@ -74,6 +76,7 @@ final class MapperCodec implements StoreCodec {
 								ex);
 					}
 				});
+				UnknownValue.writeAll(value, recorder, new TypeHints());
 				recorder.writeEndObject();
 			}
 			else {
@@ -107,7 +110,9 @@ final class MapperCodec implements StoreCodec {
 	@Override
 	public @Nullable Object read(byte[] json, Type type) {
 		StoredDocument document = StoredDocument.parse(json);
-		return DocumentReader.of(this.mapper.reader(), document.json()).read(type, document.named());
+		return new DocumentReader(document, null, this.mapper.reader(),
+				(reader) -> reader.createParser(document.json()))
+			.read(type);
 	}
 
 	@Override

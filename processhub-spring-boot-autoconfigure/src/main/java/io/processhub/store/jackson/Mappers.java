@@ -36,6 +36,8 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class Mappers {
 
+	private final UnknownPropertyReporter unknownProperties = new UnknownPropertyReporter();
+
 	private final Supplier<JsonMapper> first = SingletonSupplier
 		.of(() -> builder(new LegacyStateIntrospector()).build());
 
@@ -68,7 +70,7 @@ final class Mappers {
 	 * Some class path modules, such as Kotlin's, fail if another module has already
 	 * customized a type
 	 */
-	private static JsonMapper.Builder builder(AnnotationIntrospector annotations, JacksonModule... fallbacks) {
+	private JsonMapper.Builder builder(AnnotationIntrospector annotations, JacksonModule... fallbacks) {
 		// Lift the length limits for numbers, strings and names, because every value that
 		// can be written must be readable
 		StreamReadConstraints unlimited = StreamReadConstraints.builder()
@@ -80,7 +82,8 @@ final class Mappers {
 			.annotationIntrospector(annotations)
 			.addModules(fallbacks)
 			.findAndAddModules()
-			.addModules(new ContainerModule(), new SingletonModule())
+			.addModules(new ContainerModule(), new SingletonModule(), new FormerNamesModule())
+			.addHandler(this.unknownProperties)
 			.changeDefaultVisibility((visibility) -> visibility.withFieldVisibility(Visibility.ANY)
 				.withGetterVisibility(Visibility.NONE)
 				.withIsGetterVisibility(Visibility.NONE)

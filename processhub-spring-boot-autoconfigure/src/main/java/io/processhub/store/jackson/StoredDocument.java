@@ -52,6 +52,13 @@ record StoredDocument(byte[] json, byte @Nullable [] hints, boolean hintsAsMembe
 
 	private static final byte[] MEMBER = "\"@types\":{".getBytes(StandardCharsets.US_ASCII);
 
+	/**
+	 * Return whether a member holds hints or a type id rather than a field.
+	 */
+	static boolean isMetadata(String member) {
+		return member.startsWith("@");
+	}
+
 	byte[] toBytes() {
 		// Collect only the hints and flags in this buffer, so that the JSON, which may be
 		// large, is copied only once

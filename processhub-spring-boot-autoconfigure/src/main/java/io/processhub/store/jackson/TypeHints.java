@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -63,6 +64,14 @@ final class TypeHints {
 		this.pointers.computeIfAbsent(hint, (key) -> new ArrayList<>()).add(position.pointer());
 	}
 
+	/**
+	 * Add hints whose pointers are relative to a position.
+	 */
+	void addAll(Position position, Map<String, String> hints) {
+		hints.forEach((pointer, hint) -> this.pointers.computeIfAbsent(hint, (key) -> new ArrayList<>())
+			.add(position.pointer() + pointer));
+	}
+
 	boolean isEmpty() {
 		return this.pointers.isEmpty();
 	}
@@ -101,6 +110,23 @@ final class TypeHints {
 
 		@Nullable String hint() {
 			return this.hint;
+		}
+
+		/**
+		 * Return the hints within a property, by their pointers relative to that
+		 * property.
+		 */
+		Map<String, String> hintsOf(String property) {
+			Map<String, String> hints = new TreeMap<>();
+			this.children.getOrDefault(escape(property), new Node()).collect("", hints);
+			return hints;
+		}
+
+		private void collect(String pointer, Map<String, String> hints) {
+			if (this.hint != null) {
+				hints.put(pointer, this.hint);
+			}
+			this.children.forEach((segment, child) -> child.collect(pointer + "/" + segment, hints));
 		}
 
 		Node withoutHint() {

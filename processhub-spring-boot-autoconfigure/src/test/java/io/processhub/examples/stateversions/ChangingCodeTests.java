@@ -65,6 +65,7 @@ class ChangingCodeTests {
 	@Test
 	void fieldsAreAddedAndRenamed() {
 		assertThat(this.hub.call("customer-1", "Hello", String.class).join()).isEqualTo("Hello, Ann Lee (en)");
+		assertThat(this.hub.storedState("customer-1").join().orElseThrow()).doesNotContain("fax");
 	}
 
 	@Test
@@ -106,6 +107,9 @@ class ChangingCodeTests {
 
 		@ProcessState
 		private String name = "";
+
+		@ProcessState
+		private String fax = "";
 
 		@OnMessage
 		void rename(String name) {

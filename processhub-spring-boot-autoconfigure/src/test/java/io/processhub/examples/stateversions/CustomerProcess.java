@@ -5,18 +5,17 @@
 
 package io.processhub.examples.stateversions;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
-
 import io.processhub.annotation.Durability;
+import io.processhub.annotation.FormerNames;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "customer", onDemand = "customer-*", durable = Durability.STORE, stateVersion = 2)
+@HubProcess(value = "customer", onDemand = "customer-*", durable = Durability.STORE, droppedFields = "fax")
 class CustomerProcess {
 
 	@ProcessState
-	@JsonAlias("name")
+	@FormerNames("name")
 	private String fullName = "";
 
 	@ProcessState

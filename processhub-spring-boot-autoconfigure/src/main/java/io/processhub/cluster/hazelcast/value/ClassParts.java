@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
 
+import io.processhub.value.FieldNames;
 import io.processhub.value.Singletons;
 
 /**
@@ -45,7 +46,9 @@ abstract sealed class ClassParts {
 		this.type = type;
 		this.parts = parts;
 		for (int i = 0; i < parts.size(); i++) {
-			this.indexes.putIfAbsent(parts.get(i).name(), i);
+			for (String name : parts.get(i).names()) {
+				this.indexes.putIfAbsent(name, i);
+			}
 		}
 	}
 
@@ -78,7 +81,7 @@ abstract sealed class ClassParts {
 	 */
 	int indexOf(String name, boolean[] received) {
 		for (int i = this.indexes.getOrDefault(name, received.length); i < received.length; i++) {
-			if (!received[i] && this.parts.get(i).name().equals(name)) {
+			if (!received[i] && this.parts.get(i).names().contains(name)) {
 				return i;
 			}
 		}
@@ -129,12 +132,17 @@ abstract sealed class ClassParts {
 	/**
 	 * A record component or a field.
 	 *
-	 * @param name the name of the part
+	 * @param names the names under which the part is received, beginning with the one
+	 * that is sent
 	 * @param type the generic type of the part
 	 * @param field the field, or {@code null} for a record component
 	 * @param accessor the accessor of a record component, or {@code null} for a field
 	 */
-	record Part(String name, Type type, @Nullable Field field, @Nullable Method accessor) {
+	record Part(List<String> names, Type type, @Nullable Field field, @Nullable Method accessor) {
+
+		String name() {
+			return this.names.get(0);
+		}
 
 		@Nullable Object of(Object owner) {
 			try {
@@ -142,7 +150,7 @@ abstract sealed class ClassParts {
 						: (this.field != null) ? this.field.get(owner) : null;
 			}
 			catch (ReflectiveOperationException ex) {
-				throw new IllegalArgumentException("Cannot read '" + this.name + "'", ex);
+				throw new IllegalArgumentException("Cannot read '" + name() + "'", ex);
 			}
 		}
 
@@ -174,7 +182,8 @@ abstract sealed class ClassParts {
 		private static Part part(RecordComponent component) {
 			Method accessor = component.getAccessor();
 			accessor.setAccessible(true);
-			return new Part(component.getName(), component.getGenericType(), null, accessor);
+			return new Part(FieldNames.all(component.getDeclaringRecord(), component.getName()),
+					component.getGenericType(), null, accessor);
 		}
 
 		@Override
@@ -242,7 +251,7 @@ abstract sealed class ClassParts {
 				for (Field field : each.getDeclaredFields()) {
 					if (!Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers())) {
 						field.setAccessible(true);
-						parts.add(new Part(field.getName(), field.getGenericType(), field, null));
+						parts.add(new Part(FieldNames.all(field), field.getGenericType(), field, null));
 					}
 				}
 			}

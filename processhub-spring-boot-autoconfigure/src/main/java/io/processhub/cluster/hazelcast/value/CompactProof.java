@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.util.ClassUtils;
 
 import io.processhub.cluster.hazelcast.value.InstanceSerialization.Serializer;
+import io.processhub.value.FieldNames;
 
 /**
  * Decides whether Hazelcast's Compact serialization preserves an object. Compact writes
@@ -85,7 +86,8 @@ final class CompactProof {
 		Set<String> names = new HashSet<>();
 		for (ClassParts.Part part : this.classes.parts(type).parts()) {
 			Check check = ofField(part.type());
-			if (check == NEVER || !names.add(part.name())) {
+			// Compact serialization would send a renamed field under its new name
+			if (check == NEVER || part.names().size() > 1 || !names.add(part.name())) {
 				return NEVER;
 			}
 			if (check != ALWAYS) {
@@ -139,7 +141,8 @@ final class CompactProof {
 	}
 
 	private Check ofElement(Type declared) {
-		if (!(declared instanceof Class<?> type) || type.isArray() || type.isInterface()) {
+		if (!(declared instanceof Class<?> type) || type.isArray() || type.isInterface()
+				|| (type.isEnum() && FieldNames.hasRenamed(type))) {
 			return NEVER;
 		}
 		if (ClassUtils.isPrimitiveOrWrapper(type) || type.isEnum() || EXACT.contains(type)) {

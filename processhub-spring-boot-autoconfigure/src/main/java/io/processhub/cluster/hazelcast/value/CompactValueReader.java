@@ -72,11 +72,20 @@ final class CompactValueReader {
 		boolean[] received = new boolean[values.length];
 		for (int i = 0; i < values.length; i++) {
 			ClassParts.Part part = type.parts().get(i);
-			boolean present = from.hasField(part.name()) || from.hasField(part.name() + KEYS);
-			received[i] = present;
-			values[i] = type.fit(i, () -> present ? value(from, part.name(), part.type()) : null);
+			String name = sentName(from, part);
+			received[i] = name != null;
+			values[i] = type.fit(i, () -> (name != null) ? value(from, name, part.type()) : null);
 		}
 		return this.initializer.apply(type.create(values, (index) -> received[index]));
+	}
+
+	private static @Nullable String sentName(InternalGenericRecord from, ClassParts.Part part) {
+		for (String name : part.names()) {
+			if (from.hasField(name) || from.hasField(name + KEYS)) {
+				return name;
+			}
+		}
+		return null;
 	}
 
 	private @Nullable Object value(InternalGenericRecord from, String name, Type type) {

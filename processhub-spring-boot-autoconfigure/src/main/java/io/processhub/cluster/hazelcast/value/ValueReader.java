@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.value.ContainerWrapper;
+import io.processhub.value.FieldNames;
 import io.processhub.value.ProcessHandles;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
@@ -233,8 +234,9 @@ final class ValueReader {
 	}
 
 	static Object constant(Class<?> type, String name) {
+		boolean renamed = type.isEnum() && FieldNames.hasRenamed(type);
 		for (Object each : type.isEnum() ? type.getEnumConstants() : new Object[0]) {
-			if (((Enum<?>) each).name().equals(name)) {
+			if (renamed ? FieldNames.all((Enum<?>) each).contains(name) : ((Enum<?>) each).name().equals(name)) {
 				return each;
 			}
 		}

@@ -23,6 +23,7 @@ import org.springframework.util.LinkedCaseInsensitiveMap;
 import org.springframework.util.StringUtils;
 
 import io.processhub.memory.SizeLimitException;
+import io.processhub.value.FieldNames;
 import io.processhub.value.ProcessHandles;
 import io.processhub.value.ValueRefusedException;
 
@@ -110,7 +111,7 @@ final class ValueWriter {
 			case STRING -> writeString((String) value);
 			case ENUM -> this.out.begin(ValueKind.ENUM)
 				.writeString(((Enum<?>) value).getDeclaringClass().getName())
-				.writeString(((Enum<?>) value).name());
+				.writeString(FieldNames.all((Enum<?>) value).get(0));
 			case OPTIONAL -> writeNested(ValueKind.OPTIONAL, value, ((Optional<?>) value).orElse(null));
 			case ENTRY -> collections().writeEntry((Map.Entry<?, ?>) value);
 			case ARRAY -> collections().writeArray((Object[]) value);

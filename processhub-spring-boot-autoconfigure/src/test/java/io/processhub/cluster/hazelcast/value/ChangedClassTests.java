@@ -39,6 +39,7 @@ class ChangedClassTests {
 			import java.time.*;
 			import java.util.*;
 			import java.util.concurrent.*;
+			import io.processhub.annotation.FormerNames;
 			enum Color { RED, GREEN }
 			""";
 
@@ -56,6 +57,9 @@ class ChangedClassTests {
 					}
 					record Sorted(SortedMap<String, Meter> map, Deque<Meter> deque) { }
 					record Typed(long value) { }
+					enum Size { LARGE }
+					record Line(String item) { }
+					record Cup(Size size) { }
 					record TypedElements(List<Integer> values) { }
 					record Strict(String name) { }
 					record Extra(String name, OnlyOld extra, List<OnlyOld> more) { }
@@ -86,6 +90,7 @@ class ChangedClassTests {
 							return new Sorted(new TreeMap<>(Map.of("a", new Meter(1))), new ArrayDeque<>(List.of(new Meter(2))));
 						}
 						static Object typed() { return new Typed(5); }
+						static Object renamed() { return List.of(new Line("tea"), new Cup(Size.LARGE)); }
 						static Object typedElements() { return new TypedElements(List.of(5)); }
 						static Object strict() { return new Strict("a"); }
 						static Object extra() { return new Extra("a", new OnlyOld(1, Instant.EPOCH), List.of()); }
@@ -110,6 +115,9 @@ class ChangedClassTests {
 					}
 					record Sorted(SortedMap<String, Meter> map, Deque<Meter> deque) { }
 					record Typed(String value) { }
+					enum Size { @FormerNames("LARGE") BIG }
+					record Line(@FormerNames("item") String product) { }
+					record Cup(Size size) { }
 					record TypedElements(List<String> values) { }
 					record Strict(String name, Instant since) { Strict { since.toString(); } }
 					record Extra(String name) { }
@@ -150,6 +158,7 @@ class ChangedClassTests {
 							return new Sorted(new TreeMap<>(Map.of("a", new Meter(1))), new ArrayDeque<>(List.of(new Meter(2))));
 						}
 						static Object typed() { return new Typed("a"); }
+						static Object renamed() { return List.of(new Line("tea"), new Cup(Size.BIG)); }
 						static Object typedElements() { return new TypedElements(List.of("a")); }
 					}
 					""";
@@ -186,6 +195,7 @@ class ChangedClassTests {
 			sorted | Sorted[map={a=Meter[total=1, last=null]}, deque=[Meter[total=2, last=null]]]
 			extra  | Extra[name=a]
 			player | ann3[new]
+			renamed | [Line[product=tea], Cup[size=BIG]]
 			""")
 	void newVersionReadsWhatTheOldOneSends(String sample, String expected) {
 		assertThat(changed.codec.decode(old.codec.encode(old.sample(sample)))).hasToString(expected);
@@ -199,6 +209,7 @@ class ChangedClassTests {
 			list   | [Meter[total=1], {a=Meter[total=2]}]
 			arrays | [Meter[total=5]] 2[RED, GREEN]l
 			sorted | Sorted[map={a=Meter[total=1]}, deque=[Meter[total=2]]]
+			renamed | [Line[item=tea], Cup[size=LARGE]]
 			""")
 	void oldVersionReadsWhatTheNewOneSends(String sample, String expected) {
 		assertThat(old.codec.decode(changed.codec.encode(changed.sample(sample)))).hasToString(expected);
