@@ -76,6 +76,17 @@ public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int
 	}
 
 	/**
+	 * Return a copy for a node that listens on the loopback address and joins no other
+	 * node.
+	 */
+	ClusterProperties standalone() {
+		return new ClusterProperties(this.name, this.port, this.portAutoIncrement, this.portCount, null, List.of(),
+				Discovery.NONE, this.kubernetes, this.failureDetection, this.deserialization, this.backupCount,
+				this.threads, this.ownInstance, this.directMessages, this.directPort, new Ssl(null, null, null),
+				this.zone, this.labels);
+	}
+
+	/**
 	 * Mutual TLS between nodes.
 	 *
 	 * @param bundle Name of the SSL bundle that contains the key and certificate of this

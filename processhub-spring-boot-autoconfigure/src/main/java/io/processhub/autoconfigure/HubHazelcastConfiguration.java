@@ -17,6 +17,38 @@ import java.util.function.Function;
 import com.hazelcast.client.Client;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.util.unit.DataSize;
+
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.autoconfigure.bind.Suggestions;
 import io.processhub.autoconfigure.hazelcast.ApplicationHazelcast;
@@ -54,37 +86,6 @@ import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
 import io.processhub.supervisor.CommitFaults;
 import io.processhub.time.HubScheduler;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
-import org.springframework.boot.logging.LoggingSystem;
-import org.springframework.boot.ssl.SslBundles;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Fallback;
-import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.ImportRuntimeHints;
-import org.springframework.context.annotation.Lazy;
-import org.springframework.core.annotation.Order;
-import org.springframework.core.env.Environment;
-import org.springframework.core.io.ResourceLoader;
-import org.springframework.util.function.SingletonSupplier;
-import org.springframework.util.unit.DataSize;
 
 /**
  * Configuration that runs the hubs on Hazelcast, using the application's instance if it
@@ -152,6 +153,7 @@ class HubHazelcastConfiguration {
 			HubExecutors executors, HubScheduler scheduler, ObjectProvider<HubMonitorFactory> monitors,
 			ObjectProvider<HubObservations> observations, Propagation propagation, ObjectProvider<ProcessStore> store,
 			ConfigurableListableBeanFactory beanFactory, ProcessHubProperties properties) {
+		MemoryStoreCheck.check(properties, beanFactory);
 		// Validate the discovery even if beans are initialized lazily
 		beanFactory.getBeanProvider(NodeRegistration.class).getIfAvailable();
 		MemoryBudget memory = memoryBudget(properties.messages().memoryLimit());

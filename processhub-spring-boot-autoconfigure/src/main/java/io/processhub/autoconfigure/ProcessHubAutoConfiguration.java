@@ -47,6 +47,7 @@ import io.processhub.autoconfigure.bind.UnknownPropertyWarnings;
 import io.processhub.autoconfigure.bind.ValueBindHandler;
 import io.processhub.autoconfigure.strategy.StrategyBeans;
 import io.processhub.autoconfigure.strategy.StrategyOptions;
+import io.processhub.cluster.ClusterName;
 import io.processhub.context.ClientBeanPostProcessor;
 import io.processhub.context.HookEventPublisher;
 import io.processhub.context.HookRegistrar;
@@ -139,7 +140,12 @@ public final class ProcessHubAutoConfiguration {
 			strategyBeans.attach(id, managed);
 			hubs.put(id, managed);
 		});
-		return new ManagedProcessHubs(hubs, configured.primary());
+		ManagedProcessHubs managed = new ManagedProcessHubs(hubs, configured.primary());
+		// A cached test context that polls a shared store would take the tasks and
+		// messages of the current test. With manual time, the hubs do not poll
+		managed.setPauseable(stored && properties.store().type() != StoreProperties.Type.MEMORY
+				&& environment.containsProperty(ClusterName.GENERATED_PROPERTY) && !schedulers.getObject().isManual());
+		return managed;
 	}
 
 	private static boolean hasStore(ConfigurableListableBeanFactory beanFactory) {

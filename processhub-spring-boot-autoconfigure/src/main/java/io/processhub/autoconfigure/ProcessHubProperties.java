@@ -56,6 +56,7 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	@ConstructorBinding
 	public ProcessHubProperties {
 		nodeName = (nodeName != null) ? nodeName.strip() : null;
+		cluster = (store.type() == StoreProperties.Type.MEMORY) ? cluster.standalone() : cluster;
 	}
 
 	/**

@@ -61,7 +61,8 @@ final class ProcessTypes {
 					"The process types %s of hub '%s' are durable = STORE, but there is no store.".formatted(stored,
 							hub),
 					"Set 'processhub.store.type' to 'jdbc' and add spring-boot-starter-jdbc and "
-							+ "spring-boot-starter-jackson, or define a bean of type ProcessStore.",
+							+ "spring-boot-starter-jackson, or define a bean of type ProcessStore."
+							+ WorkflowStoreCheck.USE_MEMORY,
 					null);
 		}
 		List<String> onDemand = names(types, (type) -> type.onDemand() != null);

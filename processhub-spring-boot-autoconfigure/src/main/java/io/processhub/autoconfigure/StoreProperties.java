@@ -71,7 +71,12 @@ public record StoreProperties(@DefaultValue("none") Type type, @Nullable String 
 		/**
 		 * Store processes in the application's database.
 		 */
-		JDBC
+		JDBC,
+
+		/**
+		 * Store processes in the memory of a standalone node, for tests and development.
+		 */
+		MEMORY
 
 	}
 

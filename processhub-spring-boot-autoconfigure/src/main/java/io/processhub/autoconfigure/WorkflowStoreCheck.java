@@ -25,6 +25,8 @@ import io.processhub.supervisor.definition.TaskType;
  */
 final class WorkflowStoreCheck {
 
+	static final String USE_MEMORY = " Tests without a supported database can set the property to 'memory'.";
+
 	private static final String USE_JDBC = "Set 'processhub.store.type' to 'jdbc' and add spring-boot-starter-jdbc and spring-boot-starter-jackson, or ";
 
 	private WorkflowStoreCheck() {
@@ -59,7 +61,7 @@ final class WorkflowStoreCheck {
 		try {
 			if (store == null || !(store.messages() instanceof WorkflowMessageStore)) {
 				throw new HubConfigurationException(hub, description,
-						USE_JDBC + "let your ProcessStore provide a WorkflowMessageStore.");
+						USE_JDBC + "let your ProcessStore provide a WorkflowMessageStore." + USE_MEMORY);
 			}
 		}
 		catch (UnsupportedOperationException ex) {

@@ -61,6 +61,8 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 
 	private volatile boolean shuttingDown;
 
+	private volatile boolean pauseable;
+
 	/**
 	 * Create the hubs without starting them.
 	 * @param hubs the hubs by id
@@ -202,7 +204,15 @@ public final class ManagedProcessHubs implements ProcessHubs, HubDiagnostics.Sou
 
 	@Override
 	public boolean isPauseable() {
-		return false;
+		return this.pauseable;
+	}
+
+	/**
+	 * Set whether the hubs stop while their application context is paused. By default,
+	 * they keep running.
+	 */
+	public void setPauseable(boolean pauseable) {
+		this.pauseable = pauseable;
 	}
 
 	@Override

@@ -56,7 +56,7 @@ public record HubEngineStore(ProcessStore store, Executor executor, @Nullable Me
 	static @Nullable String whyNoMessages(@Nullable HubEngineStore store) {
 		if (store == null || store.messages() == null) {
 			return "Add spring-boot-starter-jdbc, Jackson and the driver of your database, and set "
-					+ "'processhub.store.type' to 'jdbc'";
+					+ "'processhub.store.type' to 'jdbc'. Tests without a supported database can set the property to 'memory'";
 		}
 		try {
 			store.store().messages();

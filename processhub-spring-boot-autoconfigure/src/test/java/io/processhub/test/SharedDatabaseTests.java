@@ -25,6 +25,8 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.cluster.ClusterName;
+import io.processhub.context.ManagedProcessHubs;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.jdbc.JdbcProcessStore;
 
@@ -56,6 +58,19 @@ class SharedDatabaseTests {
 	void callIsNotMistakenForARetryFromAnEarlierContext() {
 		this.runner.run((context) -> assertThat(add(context, 1)).isEqualTo(1));
 		this.runner.run((context) -> assertThat(add(context, 10)).isEqualTo(11));
+	}
+
+	@Test
+	void pausedContextStopsItsHubsAndResumesWithTheChangesOfAnother() {
+		ApplicationContextRunner cached = this.runner.withPropertyValues(ClusterName.GENERATED_PROPERTY + "=test");
+		cached.run((first) -> {
+			add(first, 1);
+			first.pause();
+			assertThat(first.getBean(ManagedProcessHubs.class).isRunning()).isFalse();
+			cached.run((second) -> add(second, 10));
+			first.restart();
+			assertThat(add(first, 100)).isEqualTo(111);
+		});
 	}
 
 	private static long add(ApplicationContext context, long amount) {

@@ -8,6 +8,7 @@ package io.processhub.autoconfigure.store;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.util.List;
 import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
@@ -47,6 +48,8 @@ final class JdbcStores {
 	 */
 	private static final Pattern NAME = Pattern.compile("[\\w.$]+|.*[\"`].*");
 
+	private static final List<String> SUPPORTED = List.of("PostgreSQL", "MariaDB", "MySQL", "H2");
+
 	private static final String SCRIPTS = "The script for your database is in io/processhub/store/jdbc of the "
 			+ "ProcessHub jar.";
 
@@ -66,6 +69,23 @@ final class JdbcStores {
 					"The database of the process store cannot be reached: %s".formatted(ErrorText.rootMessage(ex)),
 					"Start the database, or check the properties that begin with 'spring.datasource', and start again.",
 					ex);
+		}
+	}
+
+	/**
+	 * Attribute a failed setup to the database if that is not a supported one. Such a
+	 * database is not refused in advance, because the application may provide a schema
+	 * for it.
+	 */
+	static void checkSupported(JdbcTemplate jdbc, RuntimeException failure) {
+		String product = jdbc.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName());
+		if (!SUPPORTED.contains(String.valueOf(product))) {
+			throw new InvalidHubPropertyException("processhub.store.type",
+					"The process store does not support the database %s, and could not be set up in it: %s"
+						.formatted(product, ErrorText.rootMessage(failure)),
+					"Use one of %s. For tests and development, set 'processhub.store.type' to 'memory'."
+						.formatted(String.join(", ", SUPPORTED)),
+					failure);
 		}
 	}
 
@@ -99,6 +119,7 @@ final class JdbcStores {
 		ScriptException failure = schema.diagnoseFailure();
 		DataAccessException error = probe(jdbc, table);
 		if (error != null) {
+			checkSupported(jdbc, (failure != null) ? failure : error);
 			throw unusable(table, error, failure);
 		}
 	}

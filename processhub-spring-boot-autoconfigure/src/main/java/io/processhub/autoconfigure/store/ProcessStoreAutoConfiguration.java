@@ -12,16 +12,6 @@ import java.util.Set;
 
 import javax.sql.DataSource;
 
-import io.processhub.autoconfigure.ApplicationName;
-import io.processhub.autoconfigure.ProcessHubProperties;
-import io.processhub.autoconfigure.StoreProperties;
-import io.processhub.cluster.ClusterName;
-import io.processhub.cluster.ClusterSettings;
-import io.processhub.cluster.NodeTable;
-import io.processhub.logging.StartupWatchdog;
-import io.processhub.store.ProcessStore;
-import io.processhub.store.StoreCodec;
-import io.processhub.store.jackson.JacksonStoreCodec;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.json.JsonMapper;
@@ -44,6 +34,17 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.util.StringUtils;
+
+import io.processhub.autoconfigure.ApplicationName;
+import io.processhub.autoconfigure.ProcessHubProperties;
+import io.processhub.autoconfigure.StoreProperties;
+import io.processhub.cluster.ClusterName;
+import io.processhub.cluster.ClusterSettings;
+import io.processhub.cluster.NodeTable;
+import io.processhub.logging.StartupWatchdog;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.StoreCodec;
+import io.processhub.store.jackson.JacksonStoreCodec;
 
 /**
  * Auto-configuration for the process store, in which processes survive a full cluster
@@ -84,7 +85,13 @@ public final class ProcessStoreAutoConfiguration {
 			return StartupWatchdog.call("a connection to the database of the process store", () -> {
 				DataSource primary = PrimaryDataSource.of(dataSource);
 				JdbcStores.checkReachable(primary);
-				return new ProcessStoreSchema(primary, properties.store().jdbc());
+				try {
+					return new ProcessStoreSchema(primary, properties.store().jdbc());
+				}
+				catch (IllegalStateException ex) {
+					JdbcStores.checkSupported(new JdbcTemplate(primary), ex);
+					throw ex;
+				}
 			});
 		}
 

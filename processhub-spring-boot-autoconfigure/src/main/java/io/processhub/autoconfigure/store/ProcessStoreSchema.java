@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -127,8 +128,14 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 
 	@Override
 	public boolean initializeDatabase() {
-		return StartupWatchdog.call("the database, to create the tables of the process store",
-				super::initializeDatabase);
+		try {
+			return StartupWatchdog.call("the database, to create the tables of the process store",
+					super::initializeDatabase);
+		}
+		catch (IllegalStateException ex) {
+			JdbcStores.checkSupported(new JdbcTemplate(getDataSource()), ex);
+			throw ex;
+		}
 	}
 
 	@Override

@@ -1,0 +1,32 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.test;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
+
+import io.processhub.store.ProcessStore;
+
+/**
+ * Auto-configuration for {@code processhub.store.type=memory}. Unlike the rest of this
+ * package, this configuration also applies outside tests, and needs no test library.
+ */
+@AutoConfiguration(beforeName = "io.processhub.autoconfigure.ProcessHubAutoConfiguration",
+		afterName = "io.processhub.test.ProcessHubTestAutoConfiguration")
+@ConditionalOnBooleanProperty(name = "processhub.enabled", matchIfMissing = true)
+@ConditionalOnProperty(name = "processhub.store.type", havingValue = "memory")
+@ConditionalOnMissingBean(ProcessStore.class)
+final class MemoryStoreAutoConfiguration {
+
+	@Bean
+	InMemoryProcessStore processHubStore() {
+		return new InMemoryProcessStore();
+	}
+
+}
