@@ -59,7 +59,9 @@ import io.processhub.engine.routing.StreamRequest;
 import io.processhub.engine.streams.Inlets;
 import io.processhub.hook.HookDispatcher;
 import io.processhub.propagation.Propagation;
+import io.processhub.store.StoredProcess;
 import io.processhub.strategy.HubView;
+import io.processhub.supervisor.DetachedInstance;
 import io.processhub.supervisor.TransactionListener;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
@@ -649,6 +651,13 @@ public final class HubEngine {
 	 */
 	public @Nullable Object instance(String id) {
 		return read((hub) -> hub.supervisor.instance(id));
+	}
+
+	/**
+	 * Return a factory of objects for a stored process that do not run as that process.
+	 */
+	public DetachedInstance detached(StoredProcess process) {
+		return hub().reprojections.get().detach(process);
 	}
 
 	/**

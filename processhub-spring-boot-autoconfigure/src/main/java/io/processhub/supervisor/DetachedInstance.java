@@ -66,6 +66,19 @@ public record DetachedInstance(String hub, HubNode node, ProcessType processType
 		}
 	}
 
+	/**
+	 * Return an object with the given state, for a test to inspect. The bean is not
+	 * destroyed, because its callbacks might change the state.
+	 */
+	public Object withState(@Nullable EncodedState state) {
+		Object target = this.processType.factory().unwrap(create());
+		HandoverAware<?> access = this.processType.stateOf(target);
+		if (access != null && state != null) {
+			InstanceCallbacks.restore(access, this.processType, this.codec, state);
+		}
+		return target;
+	}
+
 	private Object create() {
 		try {
 			Object bean = this.processType.factory().create(this);
@@ -131,7 +144,8 @@ public record DetachedInstance(String hub, HubNode node, ProcessType processType
 	@Override
 	public ProcessReference self() {
 		throw new IllegalStateException(
-				"An object that is created for a projection cannot receive messages; call self() in started() or in a handler");
+				"An object that is created for a projection, or to inspect a passivated process, "
+						+ "cannot receive messages; call self() in started() or in a handler");
 	}
 
 	@Override

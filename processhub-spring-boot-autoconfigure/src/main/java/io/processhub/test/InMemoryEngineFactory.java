@@ -39,8 +39,10 @@ import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
+import io.processhub.state.SnapshotFormat;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.StoredProcess;
 import io.processhub.strategy.partition.Divergence;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler;
@@ -215,6 +217,19 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	 */
 	List<HubEngine> all() {
 		return hubs().stream().flatMap((hub) -> hub.nodes().stream()).map(InMemoryNode::engine).toList();
+	}
+
+	/**
+	 * Return an object with the stored state of a process, or {@code null} if the process
+	 * is not passivated.
+	 */
+	@Nullable Object passivated(InMemoryHub hub, String id) {
+		List<StoredProcess> found = hub.canPassivate() ? this.store.asleep(hub.id(), List.of(id)) : List.of();
+		return found.isEmpty() ? null
+				: hub.first()
+					.engine()
+					.detached(found.get(0))
+					.withState(SnapshotFormat.fromColumns(this.store.state(hub.id(), id)).state());
 	}
 
 	TestFaults faults() {

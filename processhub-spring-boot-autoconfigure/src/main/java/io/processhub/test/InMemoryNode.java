@@ -5,6 +5,8 @@
 
 package io.processhub.test;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.test.util.AopTestUtils;
 import org.springframework.util.Assert;
 
@@ -36,7 +38,10 @@ record InMemoryNode(InMemoryMember member, HubEngine engine) {
 	 * Return the instance of a process, unwrapping any AOP proxies.
 	 */
 	<T> T process(String id, Class<T> type) {
-		Object instance = this.engine.instance(id);
+		return unwrap(id, this.engine.instance(id), type);
+	}
+
+	<T> T unwrap(String id, @Nullable Object instance, Class<T> type) {
 		if (instance == null) {
 			throw new IllegalStateException(missing(id));
 		}

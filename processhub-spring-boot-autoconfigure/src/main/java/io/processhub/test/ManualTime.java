@@ -24,6 +24,7 @@ import io.processhub.context.CronTimes;
 import io.processhub.test.TimerQueue.Task;
 import io.processhub.time.Durations;
 import io.processhub.time.HubScheduler;
+import io.processhub.time.HubScheduler.Cancellable;
 
 /**
  * A source of time for hubs under test that stands still until the test advances it. It
@@ -305,6 +306,16 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Add to the time while it advances automatically.
+	 */
+	synchronized void fastForward(Duration duration) {
+		if (this.flow != null) {
+			this.flow.offset += duration.toNanos();
+			notifyAll();
+		}
+	}
+
 	synchronized boolean isAutoAdvancing() {
 		return this.flow != null;
 	}
@@ -366,7 +377,7 @@ public final class ManualTime implements HubScheduler, AutoCloseable {
 	 */
 	private final class AutoAdvancer implements Runnable {
 
-		private final long offset;
+		private long offset;
 
 		AutoAdvancer(long nowNanos) {
 			this.offset = nowNanos - System.nanoTime();

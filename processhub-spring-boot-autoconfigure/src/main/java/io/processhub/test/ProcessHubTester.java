@@ -22,6 +22,7 @@ import org.springframework.util.Assert;
 
 import io.processhub.ProcessInfo;
 import io.processhub.core.ProcessHubs;
+import io.processhub.engine.HubEngine;
 
 /**
  * Lets a test inspect and control the hubs of its application: access process instances,
@@ -44,6 +45,8 @@ public final class ProcessHubTester {
 
 	private static final Duration SETTLING = Duration.ofSeconds(1);
 
+	private static final Duration FAST_FORWARD = Duration.ofMillis(100);
+
 	private static final int MAX_STEPS = 3_000;
 
 	private final InMemoryEngineFactory engines;
@@ -62,7 +65,9 @@ public final class ProcessHubTester {
 
 	/**
 	 * Return the instance of a process of the primary hub. Changes that the instance has
-	 * made before {@link #awaitQuiet()} returned are visible to the calling thread.
+	 * made before {@link #awaitQuiet()} returned are visible to the calling thread. A
+	 * passivated process is not activated: the returned object is a copy with its stored
+	 * state.
 	 * @param <T> the expected type
 	 * @param id the process id
 	 * @param type the class of the process, or one of its supertypes
@@ -91,8 +96,15 @@ public final class ProcessHubTester {
 		Assert.notNull(type, "'type' must not be null");
 		InMemoryHub hub = this.engines.hub(hubId);
 		ProcessInfo process = hub.first().engine().lookup(id);
-		InMemoryNode node = (process == null) ? hub.first()
-				: hub.nodes().stream().filter((each) -> each.is(process.node())).findFirst().orElseGet(hub::first);
+		if (process == null) {
+			Object running = hub.first().engine().instance(id);
+			return hub.first().unwrap(id, (running != null) ? running : this.engines.passivated(hub, id), type);
+		}
+		InMemoryNode node = hub.nodes()
+			.stream()
+			.filter((each) -> each.is(process.node()))
+			.findFirst()
+			.orElseGet(hub::first);
 		return node.process(id, type);
 	}
 
@@ -303,6 +315,8 @@ public final class ProcessHubTester {
 		try {
 			for (InMemoryHub hub : this.engines.hubs()) {
 				hub.nodes().stream().skip(1).forEach((node) -> discard(hub, node));
+				HubEngine engine = hub.first().engine();
+				awaitStop(engine.stop(engine.activeProcesses(false).isEmpty() ? PATIENCE : Duration.ZERO));
 				this.hubs.stop(hub.id());
 				// Wait for the tasks in flight first, because they could otherwise write
 				// to the directory or the store after those have been cleared
@@ -320,9 +334,25 @@ public final class ProcessHubTester {
 		}
 	}
 
-	private static void discard(InMemoryHub hub, InMemoryNode node) {
+	private void discard(InMemoryHub hub, InMemoryNode node) {
 		hub.remove(node);
-		node.engine().stop(Duration.ZERO).toCompletableFuture().join();
+		awaitStop(node.engine().stop(Duration.ZERO));
+	}
+
+	/**
+	 * Wait for a node to stop. After a grace period, manual time runs faster whenever no
+	 * thread is working, because the node then only waits for a timeout.
+	 */
+	private void awaitStop(CompletionStage<Void> stage) {
+		CompletableFuture<Void> stopped = stage.toCompletableFuture();
+		long graceEnd = System.nanoTime() + SETTLING.toNanos();
+		while (this.time != null && !stopped.isDone()) {
+			LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
+			if (System.nanoTime() - graceEnd > 0 && this.engines.work().await(Duration.ZERO)) {
+				this.time.fastForward(FAST_FORWARD);
+			}
+		}
+		stopped.join();
 	}
 
 	private String primary() {

@@ -6,8 +6,11 @@
 package io.processhub.test;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
@@ -29,7 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ProcessHubTest
 @ContextConfiguration(classes = SliceApplication.class)
-@Import({ StoredProcessesInTestsTests.Total.class, StoredProcessesInTestsTests.Sleeper.class })
+@Import({ StoredProcessesInTestsTests.Total.class, StoredProcessesInTestsTests.Sleeper.class,
+		StoredProcessesInTestsTests.Waiter.class })
 @TestPropertySource(properties = "processhub.store.type=jdbc")
 class StoredProcessesInTestsTests {
 
@@ -57,6 +61,35 @@ class StoredProcessesInTestsTests {
 		assertThat(this.hub.<Long>call("sleeper-1", 5L).join()).isEqualTo(5);
 		time.advance(Duration.ofSeconds(10));
 		assertThat(this.hub.size()).isZero();
+	}
+
+	@Test
+	void passivatedProcessIsInspectedWithoutBeingActivated(@Autowired ManualTime time) {
+		this.hub.call("sleeper-1", 5L).join();
+		time.advance(Duration.ofSeconds(10));
+		assertThat(this.tester.process("sleeper-1", Sleeper.class).handoverState()).isEqualTo(5);
+		assertThat(this.hub.size()).isZero();
+	}
+
+	@Test
+	void resetDoesNotWaitInRealTimeForAnIncompleteFuture() {
+		CompletableFuture<Object> reply = this.hub.call("waiter", "never");
+		Awaitility.await().ignoreExceptions().until(() -> this.tester.process("waiter", Waiter.class).called);
+		assertThat(CompletableFuture.runAsync(this.tester::reset)).succeedsWithin(Duration.ofMinutes(1));
+		assertThat(reply).isCompletedExceptionally();
+	}
+
+	@HubProcess(value = "waiter", durable = Durability.STORE, onDemand = "waiter", shutdownTimeout = "70s")
+	static class Waiter extends Total {
+
+		private volatile boolean called;
+
+		@OnMessage
+		CompletableFuture<String> await(String text) {
+			this.called = true;
+			return new CompletableFuture<>();
+		}
+
 	}
 
 	@HubProcess(value = "sleeper", durable = Durability.STORE, onDemand = "sleeper-*", idle = "1s")

@@ -14,9 +14,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 import io.processhub.HubNotRunningException;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
@@ -89,7 +92,7 @@ public final class Reprojection {
 				.map(ListedProcess::process)
 				.toList();
 			page.stream().filter((process) -> this.rows.hasType(process, type)).forEach((process) -> {
-				CompletableFuture<?> update = queue.submit(process.id(), () -> project(type, projection, process))
+				CompletableFuture<?> update = queue.submit(process.id(), () -> project(projection, process))
 					.handle((updated, failure) -> count(process.id(), Boolean.TRUE.equals(updated), failure));
 				this.unfinished.add(update);
 				update.thenRun(() -> this.unfinished.remove(update));
@@ -127,16 +130,26 @@ public final class Reprojection {
 		}
 	}
 
-	private boolean project(ProcessType type, Projection projection, StoredProcess process) {
+	/**
+	 * Return a factory of objects that have the state of a stored process.
+	 */
+	public DetachedInstance detach(StoredProcess process) {
+		StoredSpec spec = this.rows.specOf(process);
+		ProcessType type = this.context.types().get(spec.type());
+		Assert.state(type != null,
+				() -> "This node lacks the type '%s' of process '%s'".formatted(spec.type(), spec.id()));
+		return new DetachedInstance(this.context.hubId(), this.context.node(), type, spec, this.codec);
+	}
+
+	private boolean project(Projection projection, StoredProcess process) {
 		checkRunning();
 		String hub = this.context.hubId();
 		AtomicBoolean updated = new AtomicBoolean();
-		projection.inTransaction(
-				() -> new DetachedInstance(hub, this.context.node(), type, this.rows.specOf(process), this.codec)
-					.ifChanged(SnapshotFormat.fromColumns(this.rows.store().lockState(hub, process.id())), (target) -> {
-						projection.rows().update(process.id(), target);
-						updated.set(true);
-					}));
+		projection.inTransaction(() -> detach(process)
+			.ifChanged(SnapshotFormat.fromColumns(this.rows.store().lockState(hub, process.id())), (target) -> {
+				projection.rows().update(process.id(), target);
+				updated.set(true);
+			}));
 		return updated.get();
 	}
 
