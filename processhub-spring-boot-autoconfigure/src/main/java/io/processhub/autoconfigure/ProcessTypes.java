@@ -76,8 +76,8 @@ final class ProcessTypes {
 		}
 	}
 
-	private static List<String> names(Map<String, ProcessType> types, Predicate<ProcessType> condition) {
-		return types.values().stream().filter(condition).map(ProcessType::name).sorted().toList();
+	static List<String> names(Map<String, ProcessType> types, Predicate<ProcessType> condition) {
+		return types.values().stream().filter(condition).map(ProcessType::currentName).distinct().sorted().toList();
 	}
 
 	/**

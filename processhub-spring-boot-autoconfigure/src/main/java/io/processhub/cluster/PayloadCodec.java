@@ -49,6 +49,14 @@ public interface PayloadCodec {
 	}
 
 	/**
+	 * Declare the classes that the hub expects, so that the codec finds them by their
+	 * former names. Called before any value is deserialized.
+	 * @param classes the classes of messages, replies and arguments
+	 */
+	default void declare(Collection<Class<?>> classes) {
+	}
+
+	/**
 	 * Return a codec that can also serialize process handles: the client proxies and
 	 * {@code ProcessReference} objects that point to the processes of a hub.
 	 * @param handles the converter for client proxies and references

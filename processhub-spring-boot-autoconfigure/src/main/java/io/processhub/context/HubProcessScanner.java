@@ -116,7 +116,9 @@ public final class HubProcessScanner {
 		}
 		HandlerMethods methods = HandlerMethods.of(this.beanFactory, beanName);
 		StateFields fields = StateFields.of(methods.userClass(), beanName, hub, annotation.droppedFields());
-		FoundType foundType = new FoundType(beanName, processType(methods, annotation, hub, type, fields),
+		FoundType foundType = new FoundType(beanName,
+				processType(methods, annotation, hub, type, fields).withName(type,
+						TypeRenaming.namesOf(type, definition, methods, annotation)),
 				annotation.argumentType(), methods.stateType(fields), id);
 		FoundType other = this.found.computeIfAbsent(hub, (each) -> new LinkedHashMap<>()).put(type, foundType);
 		if (other != null) {
@@ -313,7 +315,9 @@ public final class HubProcessScanner {
 			}
 		});
 		OutcomeHandlerCheck.check(hub, types.values());
-		return new HubProcesses(types, arguments, states, processes);
+		HubProcesses declared = new HubProcesses(types, arguments, states, processes);
+		new FormerNamesCheck(hub).check(declared);
+		return TypeRenaming.withFormerNames(declared);
 	}
 
 	private record FoundType(String beanName, ProcessType type, Class<?> argument, Type state, @Nullable String id) {

@@ -8,6 +8,7 @@ package io.processhub.context;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,20 +35,25 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
+import io.processhub.annotation.FormerNames;
 import io.processhub.annotation.HubTask;
 import io.processhub.process.TaskContext;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
+import io.processhub.supervisor.definition.TypeNames;
 import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.handler.MethodInvokers;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 import io.processhub.supervisor.handler.ReactiveTypes;
+import io.processhub.value.StoredNames;
 
 /**
  * Finds and validates the {@link HubTask} methods of an application, and converts them to
  * the process types of their queues. No bean is instantiated.
  */
 public final class HubTaskScanner {
+
+	private static final Pattern NAME = Pattern.compile("(?U)[\\w.-]{1,100}");
 
 	private static final ClassValue<List<Method>> TASK_METHODS = new ClassValue<>() {
 
@@ -149,7 +156,11 @@ public final class HubTaskScanner {
 			String text = resolve(annotation.shutdownTimeout(), "");
 			Duration timeout = text.isEmpty() ? null : this.durations.apply(text);
 			Assert.isTrue(timeout == null || !timeout.isNegative(), "'shutdownTimeout' must not be negative");
-			queues.put(task.typeName(), task.queueType(timeout));
+			task.names()
+				.all()
+				.stream()
+				.map(task::withName)
+				.forEach((each) -> queues.put(each.typeName(), each.queueType(timeout)));
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
 			throw new HubConfigurationException(hub, "The %s is not valid: %s.".formatted(description, ex.getMessage()),
@@ -184,7 +195,7 @@ public final class HubTaskScanner {
 		Assert.state(argument.getTypeParameters().length == 0,
 				"the class of the task must not be generic; put the value into a record");
 		String name = resolve(annotation.name(), ClassUtils.getShortName(argument));
-		Assert.state(name.matches("(?U)[\\w.-]{1,100}"),
+		Assert.state(NAME.matcher(name).matches(),
 				"'name' must consist of up to 100 letters, digits, dots, hyphens and underscores");
 		MethodInvokers.Invocable invocable = MethodInvokers.invocable(bean.invocable(method), bean.userClass());
 		SingletonSupplier<Object> receiver = SingletonSupplier
@@ -194,15 +205,31 @@ public final class HubTaskScanner {
 				TaskLimits.concurrency(resolve(annotation.concurrency(), "")),
 				TaskLimits.interval(resolve(annotation.rate(), ""), this.durations),
 				TaskLimits.key(annotation.per(), method),
-				TaskLimits.timeout(resolve(annotation.timeout(), ""), this.durations));
+				TaskLimits.timeout(resolve(annotation.timeout(), ""), this.durations),
+				TypeNames.of(name, formerNames(method, annotation, argument)));
+	}
+
+	private List<String> formerNames(Method method, HubTask annotation, Class<?> argument) {
+		List<String> names = new ArrayList<>(
+				StoredNames.listedBy(AnnotatedElementUtils.findMergedAnnotation(method, FormerNames.class)));
+		if (resolve(annotation.name(), "").isEmpty()) {
+			StoredNames.all(argument).forEach((name) -> names.add(ClassUtils.getShortName(name)));
+		}
+		names.forEach((name) -> Assert.state(NAME.matcher(name).matches(),
+				() -> "'%s' in @FormerNames is not a valid name of a task".formatted(name)));
+		return names;
 	}
 
 	private static void checkDistinct(TaskType task, TaskType other) {
 		Assert.state(task.argumentType() != other.argumentType(),
 				() -> "%s also takes a %s; give each task its own class".formatted(other.method().name(),
 						task.argumentType().getName()));
-		Assert.state(!task.name().equals(other.name()), () -> "%s also has the name '%s'; set 'name' on one of them"
-			.formatted(other.method().name(), task.name()));
+		Assert.state(!task.name().equals(other.names().current()),
+				() -> "%s also has the name '%s'; set 'name' on one of them".formatted(other.method().name(),
+						task.name()));
+		Assert.state(!task.names().all().contains(other.name()),
+				() -> "%s also has or had the name '%s'; a name in @FormerNames cannot be used for another task"
+					.formatted(other.method().name(), other.name()));
 	}
 
 	private String resolve(String value, String otherwise) {

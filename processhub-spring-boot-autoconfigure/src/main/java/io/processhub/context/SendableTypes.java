@@ -45,14 +45,14 @@ public final class SendableTypes {
 	 * @param codec the hub's codec
 	 */
 	public static void check(String hub, Collection<ProcessType> types, PayloadCodec codec) {
-		for (ProcessType type : types) {
+		for (ProcessType type : types.stream().filter((each) -> !each.isAlias()).toList()) {
 			for (DeclaredValue value : declaredValues(type)) {
 				try {
 					codec.check(resolve(value.type(), 0).getType());
 				}
 				catch (ValueRefusedException ex) {
 					logger.warn("Hub '%s', process type '%s': %s cannot be sent between nodes: %s".formatted(hub,
-							type.name(), value.description(), ex.getMessage()));
+							type.currentName(), value.description(), ex.getMessage()));
 				}
 			}
 		}

@@ -17,6 +17,7 @@ import io.processhub.diagnostics.ProcessLoad;
 import io.processhub.engine.view.Cluster;
 import io.processhub.hook.HookKey;
 import io.processhub.observation.HubFigures;
+import io.processhub.supervisor.definition.TypeNames;
 
 /**
  * Reads the current values for the metrics from the components of a hub.
@@ -107,7 +108,8 @@ record EngineFigures(HubParts hub) implements HubFigures {
 				census.process(this.hub.lookup.state(cluster, record));
 			}
 			if (record.node().equals(local)) {
-				census.instance(record.spec().type(), this.hub.replicas.role(record), record.state());
+				census.instance(TypeNames.currentOf(record.spec().type(), this.hub.context.types()),
+						this.hub.replicas.role(record), record.state());
 			}
 		});
 		for (ProcessLoad.Type type : this.hub.supervisor.inspect(false).types()) {

@@ -115,7 +115,7 @@ public final class HubEngine {
 		this.strategies = strategies;
 		this.ports = ports;
 		Map<String, ProcessType> monitored = new HashMap<>(types);
-		monitored.replaceAll((name, type) -> type.withMonitor(ports.monitor().processes(name)));
+		monitored.replaceAll((name, type) -> type.withMonitor(ports.monitor().processes(type.currentName())));
 		this.types = Collections.unmodifiableMap(new TreeMap<>(monitored));
 		this.hooks = new HookDispatcher(settings.hubId(), ports.workers(), ports.scheduler());
 	}

@@ -151,6 +151,7 @@ import io.processhub.registry.Registry;
 import io.processhub.store.StateSave;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.DeclaredClasses;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.StateWriter;
 import io.processhub.value.PeerVersions;
@@ -340,7 +341,8 @@ final class HubParts {
 		this.trigger = new ReconcileTrigger(this.context, this::reconcile, this::lookForOrphans);
 		this.busy = new BusyIds();
 		this.registry = new Registry(listener);
-		PayloadCodec codec = ports.codec().withHandles(new RoutedHandles(settings.hubId(), this::sender));
+		ports.codec().declare(DeclaredClasses.of(types.values(), List.of()));
+PayloadCodec codec = ports.codec().withHandles(new RoutedHandles(settings.hubId(), this::sender));
 		PayloadSerializer payloads = new PayloadSerializer(settings.hubId(), codec);
 		this.directory = new DirectoryClient(ports.directory(), this.registry, ports.membership());
 		this.requests = new Requests(this.context, ports.membership(), ports.messaging(), ports.broadcast());

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.value.StoredNames;
 
 /**
  * The serialized message of a reminder. For a stored process it is JSON, so that it can
@@ -43,7 +44,7 @@ public record ReminderMessage(@Nullable String type, byte[] bytes) {
 		}
 		Class<?> messageClass = (message instanceof Enum<?> constant) ? constant.getDeclaringClass()
 				: message.getClass();
-		return new ReminderMessage(messageClass.getName(), serializer.write(message, messageClass));
+		return new ReminderMessage(StoredNames.of(messageClass), serializer.write(message, messageClass));
 	}
 
 	/**

@@ -105,7 +105,7 @@ public record DetachedInstance(String hub, HubNode node, ProcessType processType
 
 	@Override
 	public String type() {
-		return this.spec.type();
+		return this.processType.currentName();
 	}
 
 	@Override

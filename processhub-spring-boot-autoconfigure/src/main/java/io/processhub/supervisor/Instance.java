@@ -477,7 +477,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	@Override
 	public String type() {
-		return this.spec.type();
+		return this.cell.type().currentName();
 	}
 
 	@Override

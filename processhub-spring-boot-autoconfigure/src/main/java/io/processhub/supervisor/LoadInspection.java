@@ -70,11 +70,12 @@ final class LoadInspection {
 			return;
 		}
 		synchronized (cell) {
-			TypeTally type = this.types.computeIfAbsent(cell.type().name(), (name) -> new TypeTally(cell));
+			TypeTally type = this.types.computeIfAbsent(cell.type().currentName(), (name) -> new TypeTally(cell));
 			type.waiting += cell.waiting();
 			type.deepest = Math.max(type.deepest, cell.waiting());
 			if (!cell.isEmpty()) {
-				this.deepest.add(new ProcessLoad.Mailbox(cell.id, cell.type().name(), cell.waiting(), cell.bytes()));
+				this.deepest
+					.add(new ProcessLoad.Mailbox(cell.id, cell.type().currentName(), cell.waiting(), cell.bytes()));
 				if (this.deepest.size() > ProcessLoad.LISTED) {
 					this.deepest.remove();
 				}
@@ -148,7 +149,7 @@ final class LoadInspection {
 		}
 
 		ProcessLoad.Type result() {
-			return new ProcessLoad.Type(this.type.name(), this.busyThreads, this.waiting, this.deepest,
+			return new ProcessLoad.Type(this.type.currentName(), this.busyThreads, this.waiting, this.deepest,
 					Duration.ofNanos(this.longestNanos), this.type.maxConcurrency(),
 					(this.bulkhead != null) ? this.bulkhead.waiting() : 0);
 		}

@@ -168,7 +168,7 @@ final class SupervisorContext {
 	}
 
 	TypeLoad load(ProcessType type) {
-		return this.loads.computeIfAbsent(type.name(), (name) -> new TypeLoad(this, type));
+		return this.loads.computeIfAbsent(type.currentName(), (name) -> new TypeLoad(this, type));
 	}
 
 	/**
@@ -227,7 +227,7 @@ final class SupervisorContext {
 		}
 		HubActivity activity = envelope.isCall() ? HubActivity.CALL
 				: (envelope instanceof Tick) ? HubActivity.TIMER : HubActivity.SEND;
-		return this.observations.handler(new HandlerContext(this.hub, activity, cell.type().name(), cell.id,
+		return this.observations.handler(new HandlerContext(this.hub, activity, cell.type().currentName(), cell.id,
 				MessageNames.of(message), envelope.trace()));
 	}
 

@@ -64,8 +64,8 @@ final class TypeLoad {
 	private volatile @Nullable Long missedAt;
 
 	TypeLoad(SupervisorContext context, ProcessType type) {
-		this.name = type.name();
-		this.memory = context.memory.share(type.name());
+		this.name = type.currentName();
+		this.memory = context.memory.share(type.currentName());
 		this.workers = GroupedTask.executor(this, context::execute);
 		this.persistence = context.persistence.with(this.workers, this.memory);
 		this.statistics = context.statistics;

@@ -40,6 +40,11 @@ final class BacklogCounter {
 
 	private final Map<String, TaskCounter> tasks = new TreeMap<>();
 
+	/**
+	 * The other names of renamed tasks, which are reported only if they have messages.
+	 */
+	private final Map<String, TaskCounter> aliases = new HashMap<>();
+
 	private final Map<Range, Integer> visited = new HashMap<>();
 
 	private final Predicate<String> stuck;
@@ -57,7 +62,7 @@ final class BacklogCounter {
 		for (ProcessType type : types) {
 			TaskType task = TaskType.of(type);
 			if (task != null) {
-				this.tasks.put(task.name(), new TaskCounter(task.name(), type));
+				(task.isAlias() ? this.aliases : this.tasks).put(task.name(), new TaskCounter(task.name(), type));
 			}
 		}
 	}
@@ -68,7 +73,8 @@ final class BacklogCounter {
 	 */
 	MessageGroups.@Nullable ScanPosition add(MessageInfo message) {
 		String name = TaskType.nameOf(message.processId());
-		TaskCounter task = (name != null) ? this.tasks.computeIfAbsent(name, (key) -> new TaskCounter(key, null))
+		TaskCounter task = (name != null)
+				? this.tasks.computeIfAbsent(name, (key) -> this.aliases.getOrDefault(key, new TaskCounter(key, null)))
 				: null;
 		int number = this.visited.merge(new Range(message.status(), name), 1, Integer::sum);
 		if (number > LIMIT) {

@@ -207,6 +207,7 @@ public final class DeclaredSets {
 		}
 
 		private CompletionStage<Void> act() {
+			this.wanted.replaceAll((id, spec) -> DeclaredSets.this.specs.refreshTypeName(spec));
 			List<StoredSpec> missing = new ArrayList<>();
 			List<StoredSpec> changed = new ArrayList<>();
 			List<StoredSpec> described = new ArrayList<>();

@@ -22,6 +22,7 @@ import io.processhub.observation.MessageContext;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.observation.OperationContext;
 import io.processhub.registry.Registry;
+import io.processhub.supervisor.definition.TypeNames;
 import io.processhub.supervisor.handler.MessageNames;
 
 /**
@@ -49,7 +50,7 @@ public final class Observer {
 			return HubObservation.NONE;
 		}
 		ProcessRecord record = this.registry.get(id);
-		String type = (record != null) ? record.spec().type() : UNKNOWN;
+		String type = (record != null) ? TypeNames.currentOf(record.spec().type(), this.context.types()) : UNKNOWN;
 		return this.observations
 			.message(new MessageContext(this.context.hubId(), activity, type, id, MessageNames.of(message)));
 	}

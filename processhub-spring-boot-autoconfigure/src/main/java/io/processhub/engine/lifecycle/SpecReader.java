@@ -29,6 +29,7 @@ import io.processhub.StartOptions;
 import io.processhub.UnknownProcessTypeException;
 import io.processhub.directory.Ids;
 import io.processhub.directory.Labels;
+import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.placement.ProcessLookup;
@@ -198,10 +199,29 @@ public final class SpecReader {
 		Duration timeout = (spec.shutdownTimeout() != null) ? spec.shutdownTimeout()
 				: this.lookup.shutdownTimeout(type);
 		Map<String, String> pairs = merged(spec, metadata);
-		return new StoredSpec(spec.id(), type.name(), argument,
+		return new StoredSpec(spec.id(), typeName(spec.id(), type), argument,
 				(spec.restart() != null) ? spec.restart() : type.restart(), Durations.bounded(timeout).toMillis(),
 				(spec.tag() != null) ? spec.tag() : type.tag(), pairs,
 				StoredSpec.places(mapping.nodes(spec.id()), spec.labels()));
+	}
+
+	/**
+	 * Return the name under which a process of a type is stored. An existing process
+	 * keeps its name, because a change of the type would discard its state.
+	 */
+	private String typeName(String id, ProcessType type) {
+		ProcessRecord existing = this.lookup.registry().get(id);
+		return (existing != null && type.names().all().contains(existing.spec().type())) ? existing.spec().type()
+				: type.names().stored();
+	}
+
+	/**
+	 * Choose the name of a renamed type again, after the registry has been refreshed.
+	 */
+	public StoredSpec refreshTypeName(StoredSpec spec) {
+		ProcessType type = Objects.requireNonNull(this.context.types().get(spec.type()));
+		return new StoredSpec(spec.id(), typeName(spec.id(), type), spec.argument(), spec.restart(),
+				spec.shutdownTimeout(), spec.tag(), spec.metadata(), spec.places());
 	}
 
 	private byte[] argument(ProcessSpec spec, ProcessType type, Object argument) {
@@ -296,7 +316,7 @@ public final class SpecReader {
 				&& (Arrays.equals(one.argument(), other.argument()) || Objects.equals(argument(one), argument(other)));
 	}
 
-	private @Nullable Object argument(StoredSpec spec) {
+	@Nullable Object argument(StoredSpec spec) {
 		byte[] argument = spec.argument();
 		ProcessType type = this.context.types().get(spec.type());
 		return (argument != null) ? JsonStateSerializer.readArgument((type != null) ? type.states().json() : null,

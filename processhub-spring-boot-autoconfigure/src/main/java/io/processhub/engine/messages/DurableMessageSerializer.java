@@ -33,6 +33,7 @@ import io.processhub.supervisor.handler.KotlinValues;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.handler.MessageTypes;
 import io.processhub.supervisor.handler.MethodInvocation;
+import io.processhub.value.StoredNames;
 import io.processhub.value.ValueRefusedException;
 
 /**
@@ -98,7 +99,7 @@ final class DurableMessageSerializer {
 		Class<?> type = classOf(content.message());
 		Assert.isTrue(type.getTypeParameters().length == 0 && !(content.message() instanceof Collection<?>),
 				"its class is generic, so what it contains would lose its type. Put it into a record");
-		return new MessageDocument(type.getName(), null, List.of(),
+		return new MessageDocument(StoredNames.of(type), null, List.of(),
 				List.of(text(checkSize(this.checked.write(content.message(), type)))), content.context(),
 				content.trace(), null);
 	}
@@ -118,13 +119,14 @@ final class DurableMessageSerializer {
 				&& !(reply instanceof Collection<?> || reply instanceof Map<?, ?>)
 				&& (!actual.getName().startsWith("java.") || Modifier.isPublic(actual.getModifiers()));
 		byte[] json = checkSize(this.checked.write(reply, concrete ? actual : MessageTypes.resolveVariables(declared)));
-		return new WorkflowHeader.Result(List.of((concrete ? actual : declared.toClass()).getName()), text(json), 0);
+		return new WorkflowHeader.Result(List.of(StoredNames.of(concrete ? actual : declared.toClass())), text(json),
+				0);
 	}
 
 	@Nullable Object readReply(WorkflowHeader.Result reply, ResolvableType parameter, @Nullable ClassLoader loader) {
 		String name = reply.types().get(0);
 		Class<?> wanted = ClassUtils.resolvePrimitiveIfNecessary(parameter.toClass());
-		Class<?> written = ClassUtils.isPresent(name, loader) ? ClassUtils.resolveClassName(name, loader) : wanted;
+		Class<?> written = Objects.requireNonNullElse(MessageTypes.load(List.of(wanted), name, loader), wanted);
 		if (KotlinValues.isErasedTo(written, parameter.toClass())) {
 			Object boxed = readReply(reply, ResolvableType.forClass(written), loader);
 			return (boxed != null) ? KotlinValues.unbox(boxed) : null;

@@ -110,7 +110,7 @@ public final class DurableSender {
 	private CommitFuture store(String id, @Nullable Class<?> through, Object message, SendOptions options) {
 		return send(id, message, (content) -> {
 			Instant now = this.table.now();
-			return new NewMessage(id, options.key(), shorten(MessageNames.of(message)),
+			return new NewMessage(id, options.key(), shorten(MessageNames.stored(message)),
 					this.table.serializer().write(content, through), now, options.dueAt(now));
 		}, (created) -> store(created, options));
 	}

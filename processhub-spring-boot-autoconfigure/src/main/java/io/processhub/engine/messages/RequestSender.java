@@ -60,6 +60,7 @@ public final class RequestSender {
 			.stream()
 			.map(TaskType::of)
 			.filter(Objects::nonNull)
+			.filter((task) -> !task.isAlias())
 			.forEach((task) -> this.tasks.put(task.argumentType(), task));
 	}
 

@@ -25,6 +25,7 @@ import io.processhub.directory.StoredSpec;
 import io.processhub.engine.view.Cluster;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.TypeNames;
 
 /**
  * A {@link ProcessInfo} that is backed by a record from this node's registry.
@@ -41,7 +42,7 @@ record RegisteredProcess(ProcessLookup lookup, ProcessRecord record) implements 
 
 	@Override
 	public String type() {
-		return this.record.spec().type();
+		return TypeNames.currentOf(this.record.spec().type(), this.lookup.types());
 	}
 
 	@Override
@@ -72,8 +73,8 @@ record RegisteredProcess(ProcessLookup lookup, ProcessRecord record) implements 
 				? JsonStateSerializer.readArgument((type != null) ? type.states().json() : null, spec.argument(),
 						(bytes) -> this.lookup.payloads().decode(spec.id(), "argument", bytes))
 				: null;
-		ProcessSpec complete = new ProcessSpec(spec.id(), spec.type(), argument, restart(), shutdownTimeout(),
-				spec.tag(), spec.metadata(), Set.copyOf(spec.labels()));
+		ProcessSpec complete = new ProcessSpec(spec.id(), type(), argument, restart(), shutdownTimeout(), spec.tag(),
+				spec.metadata(), Set.copyOf(spec.labels()));
 		return (type != null) ? asGiven(complete, type) : complete;
 	}
 

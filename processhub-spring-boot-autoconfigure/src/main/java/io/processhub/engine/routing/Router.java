@@ -372,7 +372,7 @@ public final class Router {
 	private String typeName(RoutedMessage routed) {
 		ProcessType type = type(routed.processId(), routed.creation());
 		ProcessRecord record = this.registry.get(routed.processId());
-		return (type != null) ? type.name() : (record != null) ? record.spec().type() : "unknown";
+		return (type != null) ? type.currentName() : (record != null) ? record.spec().type() : "unknown";
 	}
 
 	TargetTypes types() {

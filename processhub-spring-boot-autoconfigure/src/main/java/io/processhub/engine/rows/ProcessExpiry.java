@@ -69,7 +69,7 @@ public final class ProcessExpiry {
 	public void start() {
 		for (ProcessType type : this.context.types().values()) {
 			OnDemand onDemand = type.onDemand();
-			if (onDemand != null && onDemand.expireAfter() != null) {
+			if (onDemand != null && onDemand.expireAfter() != null && !type.isAlias()) {
 				Rule rule = new Rule(type, onDemand.prefix(), onDemand.expireAfter());
 				AtomicReference<Instant> nextScan = new AtomicReference<>(Instant.EPOCH);
 				new PeriodicTask(this.context, this.readiness, "delete expired processes",

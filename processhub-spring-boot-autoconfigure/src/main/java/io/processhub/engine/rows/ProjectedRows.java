@@ -86,7 +86,7 @@ public final class ProjectedRows {
 	}
 
 	ProjectionQueue queueOf(ProcessType type) {
-		return Objects.requireNonNull(this.queuesByType.get(type.name()));
+		return Objects.requireNonNull(this.queuesByType.get(type.currentName()));
 	}
 
 	/**
@@ -211,7 +211,7 @@ public final class ProjectedRows {
 	 */
 	boolean hasType(StoredProcess process, ProcessType type) {
 		try {
-			return typeOf(process) == type;
+			return type.names().all().contains(specOf(process).type());
 		}
 		catch (RuntimeException ex) {
 			warnSkipped(process.id(), "spec", ex);

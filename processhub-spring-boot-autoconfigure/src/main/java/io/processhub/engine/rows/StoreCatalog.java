@@ -31,6 +31,7 @@ import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StoredState;
+import io.processhub.supervisor.definition.TypeNames;
 
 /**
  * Lists the stored processes and reads their state, without activating any of them.
@@ -64,6 +65,7 @@ public final class StoreCatalog {
 
 	private StoredPage<StoredProcessInfo> list(ProcessStore store, StoredQuery query) {
 		List<StoredProcessInfo> found = new ArrayList<>();
+		String type = (query.type() != null) ? TypeNames.currentOf(query.type(), this.context.types()) : null;
 		String after = Objects.requireNonNullElse(query.cursor(), "");
 		for (int part = 0; part < MAX_PAGES; part++) {
 			int limit = (part == 0) ? query.limit() + 1 : PAGE_SIZE;
@@ -71,7 +73,7 @@ public final class StoreCatalog {
 					Objects.requireNonNullElse(query.idPrefix(), ""), after, limit);
 			for (ListedProcess row : rows) {
 				StoredProcessInfo process = info(row);
-				if (matches(query.type(), process.type()) && matches(query.tag(), process.tag())
+				if (matches(type, process.type()) && matches(query.tag(), process.tag())
 						&& matches(query.asleep(), process.asleep())) {
 					if (found.size() == query.limit()) {
 						return new StoredPage<>(found, after);
@@ -95,8 +97,8 @@ public final class StoreCatalog {
 		StoredSpec spec = this.specs.read(row.process().id(), row.process().spec());
 		Instant wakeAt = row.asleep() ? row.wakeAt()
 				: SnapshotFormat.fromColumns(new StoredState(1, null, row.calls())).wakeAt();
-		return new StoredProcessInfo(spec.id(), spec.type(), spec.tag(), row.asleep(), row.process().node(),
-				OpenRequest.NEVER.equals(wakeAt) ? null : wakeAt, row.changedAt());
+		return new StoredProcessInfo(spec.id(), TypeNames.currentOf(spec.type(), this.context.types()), spec.tag(),
+				row.asleep(), row.process().node(), OpenRequest.NEVER.equals(wakeAt) ? null : wakeAt, row.changedAt());
 	}
 
 	public CompletionStage<Optional<String>> state(String id) {

@@ -6,6 +6,8 @@
 package io.processhub.engine.tasks;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +19,8 @@ import io.processhub.engine.messages.CachedQuery;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.support.HubContext;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.Backoff;
 
 /**
@@ -58,13 +62,13 @@ public final class TaskPauses {
 				(store) -> store.findPausedTasks(this.context.hubId(), names), onChange);
 	}
 
-	boolean allowsStart(String name) {
+	boolean allowsStart(TaskType task) {
 		Set<String> current = this.paused.get();
 		if (current != null && this.context.now() - this.readAt > MAX_AGE_NANOS) {
 			this.readAt = this.context.now();
 			this.paused.refresh();
 		}
-		return current != null && !current.contains(name);
+		return current != null && Collections.disjoint(current, task.names().all());
 	}
 
 	public void invalidate() {
@@ -75,9 +79,8 @@ public final class TaskPauses {
 	}
 
 	public CompletionStage<Boolean> isPaused(String name) {
-		requireTask(name);
-		return this.table
-			.queryForCaller((store, hub) -> !this.table.workflows().findPausedTasks(hub, Set.of(name)).isEmpty());
+		Set<String> all = Set.copyOf(namesOf(name));
+		return this.table.queryForCaller((store, hub) -> !this.table.workflows().findPausedTasks(hub, all).isEmpty());
 	}
 
 	/**
@@ -86,12 +89,12 @@ public final class TaskPauses {
 	 * notified
 	 */
 	public CompletionStage<Void> setPaused(String name, boolean paused) {
-		requireTask(name);
+		List<String> all = namesOf(name);
 		Assert.state(!paused || this.cluster.supportsGrants(),
 				() -> "The task '%s' cannot be paused while hub '%s' has nodes of an older release; finish the upgrade first"
 					.formatted(name, this.context.hubId()));
-		CompletionStage<Boolean> stored = this.table
-			.queryForCaller((store, hub) -> this.table.workflows().setTaskPaused(hub, name, paused));
+		CompletionStage<Boolean> stored = this.table.queryForCaller((store, hub) -> all.stream()
+			.allMatch((each) -> this.table.workflows().setTaskPaused(hub, each, paused)));
 		// A write that has failed may still have been committed
 		return stored.exceptionally((failure) -> false)
 			.thenCompose((ended) -> notifyNodes())
@@ -100,9 +103,12 @@ public final class TaskPauses {
 					"The store cannot pause tasks; implement WorkflowMessageStore.setTaskPaused()"));
 	}
 
-	private void requireTask(String name) {
-		Assert.isTrue(this.names.contains(name), () -> "Hub '%s' has no task '%s' on this node; its tasks are %s"
+	private List<String> namesOf(String name) {
+		ProcessType queue = this.context.types().get(TaskType.PREFIX + name);
+		TaskType task = (queue != null) ? TaskType.of(queue) : null;
+		Assert.isTrue(task != null, () -> "Hub '%s' has no task '%s' on this node; its tasks are %s"
 			.formatted(this.context.hubId(), name, new TreeSet<>(this.names)));
+		return task.names().all();
 	}
 
 	private CompletionStage<Void> notifyNodes() {

@@ -123,7 +123,7 @@ final class TaskQueues {
 	 * Return whether the queues may start attempts.
 	 */
 	boolean mayStart() {
-		return !this.closed && this.lostRuns.isReady() && this.pauses.allowsStart(this.type.name());
+		return !this.closed && this.lostRuns.isReady() && this.pauses.allowsStart(this.type);
 	}
 
 	/**

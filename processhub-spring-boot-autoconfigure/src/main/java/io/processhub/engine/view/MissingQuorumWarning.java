@@ -34,7 +34,8 @@ final class MissingQuorumWarning {
 			.values()
 			.stream()
 			.filter((type) -> type.states().isWriteThrough())
-			.map(ProcessType::name)
+			.map(ProcessType::currentName)
+			.distinct()
 			.sorted()
 			.toList();
 		this.pending = new AtomicBoolean(!safeFromSplitBrain && !this.types.isEmpty());

@@ -26,6 +26,7 @@ import tools.jackson.databind.JavaType;
 import io.processhub.value.ContainerProbes;
 import io.processhub.value.ContainerViews;
 import io.processhub.value.ContainerWrapper;
+import io.processhub.value.StoredNames;
 
 /**
  * The {@link Plan} for a collection or a map. It compares the {@link ContainerKind kind}
@@ -247,7 +248,7 @@ final class ContainerPlan extends Plan {
 	 */
 	private @Nullable String describeEmpty(String name, Object value) {
 		Class<?> type = ContainerProbes.enumTypeOf(value);
-		return this.allowed.canName(type, Object.class) ? name + " " + type.getName() : null;
+		return this.allowed.canName(type, Object.class) ? name + " " + StoredNames.of(type) : null;
 	}
 
 	private void visitElements(Collection<?> elements, Position position, Inspection inspection) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 
 import io.processhub.value.FieldNames;
+import io.processhub.value.StoredNames;
 
 /**
  * The {@link Plan} for an enum. A constant needs a type hint if the enum is not the
@@ -35,7 +36,7 @@ final class EnumPlan extends Plan {
 		return Arrays.stream(type.getEnumConstants())
 			.map((constant) -> (declared.hasRawClass(type)
 					&& mappers.copy(constant, declared, releasedForm) == constant) ? null
-							: type.getName() + " " + FieldNames.all((Enum<?>) constant).get(0))
+							: StoredNames.of(type) + " " + FieldNames.all((Enum<?>) constant).get(0))
 			.toArray(String[]::new);
 	}
 

@@ -30,6 +30,7 @@ import tools.jackson.databind.type.TypeFactory;
 import org.springframework.util.ClassUtils;
 
 import io.processhub.value.ContainerWrapper;
+import io.processhub.value.StoredNames;
 
 /**
  * Deserializes a part of a value according to its {@link TypeHints type hint}, or as its
@@ -147,7 +148,7 @@ final class HintDeserializer extends DelegatingDeserializer {
 		}
 		String[] words = part.hint().split(" ", 2);
 		String detail = (words.length > 1) ? words[1] : null;
-		if (admitsOnlyItself() && !words[0].equals(this.declared.getRawClass().getName())) {
+		if (admitsOnlyItself() && !StoredNames.all(this.declared.getRawClass()).contains(words[0])) {
 			return deserialize(json, context);
 		}
 		ContainerWrapper wrapper = ContainerWrapper.named(words[0]);

@@ -17,6 +17,9 @@ import tools.jackson.databind.JsonNode;
 
 import org.springframework.util.ClassUtils;
 
+import io.processhub.value.RenamedClasses;
+import io.processhub.value.StoredNames;
+
 /**
  * The allow list of the classes that a {@link TypeHints type hint} may name, so that
  * stored data cannot instantiate arbitrary classes. Except for JDK classes, the decision
@@ -51,7 +54,8 @@ final class NameableClasses {
 	 */
 	boolean canName(Class<?> type, Class<?> declared) {
 		try {
-			return type.getCanonicalName() != null && find(type.getName(), declared) == type;
+			return type.getCanonicalName() != null && (StoredNames.isRenamed(type)
+					? find(StoredNames.of(type), declared) : findCurrent(type.getName(), declared)) == type;
 		}
 		catch (IllegalStateException ex) {
 			return false;
@@ -59,10 +63,24 @@ final class NameableClasses {
 	}
 
 	/**
-	 * Load a class, without initializing it.
+	 * Load a class by its current or a former name, without initializing it.
 	 * @throws IllegalStateException if it is missing or not allowed
 	 */
 	Class<?> find(String name, Class<?> declared) {
+		Class<?> renamed = RenamedClasses.findDeclared(name, List.of(declared));
+		try {
+			return findCurrent((renamed != null) ? renamed.getName() : name, declared);
+		}
+		catch (IllegalStateException ex) {
+			renamed = RenamedClasses.search(name, List.of(declared), this.classLoader);
+			if (renamed == null) {
+				throw ex;
+			}
+			return findCurrent(renamed.getName(), declared);
+		}
+	}
+
+	private Class<?> findCurrent(String name, Class<?> declared) {
 		if (name.equals(declared.getName())) {
 			return declared;
 		}

@@ -34,6 +34,8 @@ import tools.jackson.databind.type.TypeFactory;
 
 import org.springframework.util.ClassUtils;
 
+import io.processhub.value.StoredNames;
+
 /**
  * Chooses the {@link Plan} for a class in a {@link TypeSlot}.
  */
@@ -221,7 +223,7 @@ final class Plans {
 		boolean same = declared.hasRawClass(found);
 		TypeSlot content = slot(same ? declared.getContentType() : TypeFactory.unknownType(), slot.annotated());
 		return Plan.of((value, position, inspection) -> {
-			inspection.hint(position, same ? null : found.getName());
+			inspection.hint(position, same ? null : StoredNames.of(found));
 			Object inner = DataTypes.content(value);
 			Position inside = position.child(Position.Step.CONTENT, null, 0);
 			if (inner instanceof Optional || inner instanceof NullNode) {
@@ -229,7 +231,7 @@ final class Plans {
 				// be read back as an empty outer Optional or AtomicReference. Add a type
 				// hint for the inner value to distinguish the two
 				inspection.hint(inside,
-						(content.type().isJavaLangObject()) ? null : content.type().getRawClass().getName());
+						(content.type().isJavaLangObject()) ? null : StoredNames.of(content.type().getRawClass()));
 			}
 			inspection.visit(content, inner, inside);
 		});
@@ -245,7 +247,7 @@ final class Plans {
 				same ? declared.getContentType() : this.mappers.current().constructType(found.getComponentType()),
 				slot.annotated());
 		return Plan.of((value, position, inspection) -> {
-			inspection.hint(position, same ? null : found.getName());
+			inspection.hint(position, same ? null : StoredNames.of(found));
 			Object[] array = (Object[]) value;
 			if (array.length > 0) {
 				inspection.enter(array, position);
@@ -285,7 +287,7 @@ final class Plans {
 			return Plan.of((value, position, inspection) -> inspection.doubt(value, position,
 					isReadByHint(declared) ? Doubt.UNNAMED : Doubt.OWN_FORM));
 		}
-		String hint = same ? null : found.getName();
+		String hint = same ? null : StoredNames.of(found);
 		return new Plan() {
 
 			@Override
@@ -314,7 +316,7 @@ final class Plans {
 				: (!hinted && !declared.hasRawClass(found) && isReadByHint(declared)) ? Doubt.UNNAMED
 						: (ownForm || this.mappers.isReadable(found)) ? Doubt.OWN_FORM : Doubt.NO_CONSTRUCTOR;
 		return Plan.of((value, position, inspection) -> {
-			inspection.hint(position, hinted ? found.getName() : null);
+			inspection.hint(position, hinted ? StoredNames.of(found) : null);
 			inspection.doubt(value, position, doubt);
 		});
 	}
@@ -335,7 +337,7 @@ final class Plans {
 	private Plan forModules(JavaType declared, Class<?> found, Plan standard) {
 		ApplicationModules modules = this.mappers.modules();
 		Class<?> read = (modules.reads(found) && canName(found, declared)) ? found : declared.getRawClass();
-		String hint = read.getName() + " " + TypeHints.MODULE;
+		String hint = StoredNames.of(read) + " " + TypeHints.MODULE;
 		return Plan.of((value, position, inspection) -> {
 			if (inspection.isReleasedForm()) {
 				standard.inspect(value, position, inspection);

@@ -56,7 +56,8 @@ public record OnDemand(String pattern, @Nullable Duration idle, @Nullable Durati
 		int best = -1;
 		for (ProcessType type : types) {
 			OnDemand onDemand = type.onDemand();
-			if (onDemand != null && onDemand.pattern().length() > best && onDemand.matches(id)) {
+			if (onDemand != null && onDemand.pattern().length() > best && onDemand.matches(id)
+					&& type.name().equals(type.names().stored())) {
 				found = type;
 				best = onDemand.pattern().length();
 			}

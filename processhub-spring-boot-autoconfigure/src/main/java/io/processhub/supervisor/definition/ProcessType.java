@@ -31,7 +31,7 @@ import io.processhub.value.PeerVersions;
  * A process type that is registered on this node: how its instances are created, and the
  * defaults that the spec of a process can override.
  *
- * @param name the name of the type
+ * @param name the name of the type in the directory and the store
  * @param restart the default restart policy
  * @param shutdownTimeout how long a process may take to stop, or {@code null} to use the
  * setting of the hub
@@ -47,11 +47,12 @@ import io.processhub.value.PeerVersions;
  * start on demand
  * @param labels the labels that a node must have to run the processes
  * @param maxConcurrency how many handlers may run at once on this node, or 0 for no limit
+ * @param names the current and former names, one of which is {@code name}
  */
 public record ProcessType(String name, RestartPolicy restart, @Nullable Duration shutdownTimeout, @Nullable String tag,
 		ErrorPolicy onError, InstanceFactory factory, MessageHandlers handlers, ProcessMonitor monitor,
 		boolean callerRuns, PersistenceSettings states, @Nullable OnDemand onDemand, List<String> labels,
-		int maxConcurrency) {
+		int maxConcurrency, TypeNames names) {
 
 	/**
 	 * Create a type whose handlers run only on workers, and whose state does not survive
@@ -60,18 +61,43 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType(String name, RestartPolicy restart, @Nullable Duration shutdownTimeout, @Nullable String tag,
 			InstanceFactory factory, MessageHandlers handlers) {
 		this(name, restart, shutdownTimeout, tag, ErrorPolicy.REPLY, factory, handlers, ProcessMonitor.NONE, false,
-				PersistenceSettings.NONE, null, List.of(), 0);
+				PersistenceSettings.NONE, null, List.of(), 0, TypeNames.of(name, List.of()));
+	}
+
+	/**
+	 * Return a copy for one of the names of a renamed type.
+	 */
+	public ProcessType withName(String name, TypeNames names) {
+		return new ProcessType(name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
+				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels,
+				this.maxConcurrency, names);
+	}
+
+	/**
+	 * Return the name that users see.
+	 */
+	public String currentName() {
+		return this.names.current();
+	}
+
+	/**
+	 * Return whether this registration only serves what is already stored under its name.
+	 */
+	public boolean isAlias() {
+		TaskType task = TaskType.of(this);
+		return (task != null) ? task.isAlias() : !this.name.equals(this.names.stored());
 	}
 
 	public ProcessType withErrorPolicy(ErrorPolicy onError) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels,
-				this.maxConcurrency);
+				this.maxConcurrency, this.names);
 	}
 
 	public ProcessType withMonitor(ProcessMonitor monitor) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, monitor, this.callerRuns, this.states, this.onDemand, this.labels, this.maxConcurrency);
+				this.handlers, monitor, this.callerRuns, this.states, this.onDemand, this.labels, this.maxConcurrency,
+				this.names);
 	}
 
 	/**
@@ -80,7 +106,8 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType withCallerRuns() {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, this.monitor, true, this.states, this.onDemand, this.labels, this.maxConcurrency);
+				this.handlers, this.monitor, true, this.states, this.onDemand, this.labels, this.maxConcurrency,
+				this.names);
 	}
 
 	public ProcessType withDurability(Durability durability) {
@@ -108,12 +135,14 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 
 	public ProcessType withPersistence(PersistenceSettings states) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, this.monitor, this.callerRuns, states, this.onDemand, this.labels, this.maxConcurrency);
+				this.handlers, this.monitor, this.callerRuns, states, this.onDemand, this.labels, this.maxConcurrency,
+				this.names);
 	}
 
 	public ProcessType withOnDemand(@Nullable OnDemand onDemand) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, this.monitor, this.callerRuns, this.states, onDemand, this.labels, this.maxConcurrency);
+				this.handlers, this.monitor, this.callerRuns, this.states, onDemand, this.labels, this.maxConcurrency,
+				this.names);
 	}
 
 	/**
@@ -122,7 +151,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType withLabels(List<String> labels) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, List.copyOf(labels),
-				this.maxConcurrency);
+				this.maxConcurrency, this.names);
 	}
 
 	/**
@@ -132,7 +161,8 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType withMaxConcurrency(int maxConcurrency) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
-				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels, maxConcurrency);
+				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels, maxConcurrency,
+				this.names);
 	}
 
 	/**

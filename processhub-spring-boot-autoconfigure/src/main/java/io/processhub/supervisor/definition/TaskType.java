@@ -39,10 +39,11 @@ import io.processhub.supervisor.handler.MessageTypes;
  * @param interval the minimum time between two starts in one queue
  * @param key returns the key of a task, which is empty if there is only one queue
  * @param timeout how long an attempt may run, or {@code null} if there is no limit
+ * @param names the current and former names, one of which is {@code name}
  */
 public record TaskType(String name, Class<?> argumentType, HandlerMethod method, Invoker invoker, int concurrency,
-		Duration interval, Function<Object, String> key,
-		@Nullable Duration timeout) implements ProcessType.InstanceFactory {
+		Duration interval, Function<Object, String> key, @Nullable Duration timeout,
+		TypeNames names) implements ProcessType.InstanceFactory {
 
 	/**
 	 * The prefix of the type names and the ids of queues.
@@ -56,6 +57,27 @@ public record TaskType(String name, Class<?> argumentType, HandlerMethod method,
 	public TaskType(String name, Class<?> argumentType, HandlerMethod method, Invoker invoker, int concurrency,
 			Duration interval, Function<Object, String> key) {
 		this(name, argumentType, method, invoker, concurrency, interval, key, null);
+	}
+
+	public TaskType(String name, Class<?> argumentType, HandlerMethod method, Invoker invoker, int concurrency,
+			Duration interval, Function<Object, String> key, @Nullable Duration timeout) {
+		this(name, argumentType, method, invoker, concurrency, interval, key, timeout, TypeNames.of(name, List.of()));
+	}
+
+	/**
+	 * Return a copy for one of the names of this task.
+	 */
+	public TaskType withName(String name) {
+		return new TaskType(name, this.argumentType, this.method, this.invoker, this.concurrency, this.interval,
+				this.key, this.timeout, this.names);
+	}
+
+	/**
+	 * Return whether this registration only runs the tasks that are already stored under
+	 * its name.
+	 */
+	public boolean isAlias() {
+		return !this.name.equals(this.names.stored());
 	}
 
 	/**

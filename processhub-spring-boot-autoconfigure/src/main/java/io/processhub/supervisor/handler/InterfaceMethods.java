@@ -27,6 +27,7 @@ import org.springframework.util.ClassUtils;
 
 import io.processhub.annotation.OnOverflow;
 import io.processhub.process.ProcessLifecycle;
+import io.processhub.value.StoredNames;
 
 /**
  * The methods that clients can call on a process by name. These are the methods of all
@@ -73,7 +74,7 @@ final class InterfaceMethods {
 
 	private void add(Class<?> type) {
 		if (!type.getPackageName().equals(OWN_PACKAGE)) {
-			this.interfaces.put(type.getName(), type);
+			StoredNames.all(type).forEach((name) -> this.interfaces.put(name, type));
 			Arrays.stream(type.getInterfaces()).forEach(this::add);
 		}
 	}
@@ -95,6 +96,7 @@ final class InterfaceMethods {
 	Stream<Method> clientMethods() {
 		return this.interfaces.values()
 			.stream()
+			.distinct()
 			.filter((type) -> FRAMEWORKS.stream().noneMatch(type.getName()::startsWith))
 			.flatMap((type) -> Arrays.stream(type.getDeclaredMethods()))
 			.filter((method) -> Modifier.isAbstract(method.getModifiers())

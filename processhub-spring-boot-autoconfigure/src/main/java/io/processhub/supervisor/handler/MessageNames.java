@@ -7,6 +7,8 @@ package io.processhub.supervisor.handler;
 
 import org.springframework.util.ClassUtils;
 
+import io.processhub.value.StoredNames;
+
 /**
  * Provides human-readable names for message types.
  */
@@ -23,6 +25,15 @@ public final class MessageNames {
 			return of(call.interfaceName(), call.method());
 		}
 		return (message instanceof Named named) ? named.messageName() : ClassUtils.getShortName(message.getClass());
+	}
+
+	/**
+	 * Return the name of a durable message in the store, which a renaming does not
+	 * change.
+	 */
+	public static String stored(Object message) {
+		return StoredNames.isRenamed(message.getClass()) ? ClassUtils.getShortName(StoredNames.of(message.getClass()))
+				: of(message);
 	}
 
 	public static String of(String interfaceName, String method) {

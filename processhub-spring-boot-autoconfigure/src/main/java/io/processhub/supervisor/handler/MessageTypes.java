@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
+import io.processhub.value.RenamedClasses;
+
 /**
  * Matches message classes with the parameter types of handler methods.
  */
@@ -35,21 +37,30 @@ public final class MessageTypes {
 	}
 
 	/**
-	 * Resolve the class of a stored message, even if the class has since moved to another
-	 * package.
+	 * Resolve the class of a stored message, even if the class has since been renamed or
+	 * moved to another package.
 	 * @return the class, or {@code null} if none of the types accepts the message
 	 */
 	public static @Nullable Class<?> resolve(Collection<Class<?>> types, String name, @Nullable ClassLoader loader) {
+		Class<?> type = load(types, name, loader);
+		return (type != null && types.stream().anyMatch((handled) -> handled.isAssignableFrom(type))) ? type : null;
+	}
+
+	/**
+	 * Load the class that has or had a name, whether or not one of the types accepts it.
+	 * @return the class, or {@code null} if there is none
+	 */
+	public static @Nullable Class<?> load(Collection<Class<?>> types, String name, @Nullable ClassLoader loader) {
 		try {
-			Class<?> type = ClassUtils.forName(name, loader);
-			return types.stream().anyMatch((handled) -> handled.isAssignableFrom(type)) ? type : null;
+			Class<?> renamed = RenamedClasses.findDeclared(name, types);
+			return (renamed != null) ? renamed : ClassUtils.forName(name, loader);
 		}
 		catch (ClassNotFoundException | LinkageError ex) {
 			String shortName = ClassUtils.getShortName(name);
 			List<Class<?>> moved = types.stream()
 				.filter((type) -> ClassUtils.getShortName(type).equals(shortName))
 				.toList();
-			return (moved.size() == 1) ? moved.get(0) : null;
+			return (moved.size() == 1) ? moved.get(0) : RenamedClasses.search(name, types, loader);
 		}
 	}
 

@@ -9,12 +9,16 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.value.StoredNames;
+
 /**
  * The message for a call of an interface method within a node, with arguments that are
- * not serialized.
+ * not serialized. The interface, the method and the parameters have their
+ * {@link StoredNames}.
  */
 public final class MethodInvocation {
 
@@ -63,10 +67,11 @@ public final class MethodInvocation {
 	 * @param arguments the arguments, or {@code null} for none
 	 */
 	public static MethodInvocation of(Class<?> interfaceType, Method method, @Nullable Object @Nullable [] arguments) {
+		String interfaceName = StoredNames.of(interfaceType);
+		String name = StoredNames.of(method);
 		String[] parameterTypes = typeNames(method);
-		return new MethodInvocation(interfaceType.getName(), method.getName(), parameterTypes, NO_ARGUMENTS,
-				signature(interfaceType.getName(), method.getName(), parameterTypes),
-				List.of(method.getExceptionTypes()))
+		return new MethodInvocation(interfaceName, name, parameterTypes, NO_ARGUMENTS,
+				signature(interfaceName, name, parameterTypes), List.of(method.getExceptionTypes()))
 			.with(arguments);
 	}
 
@@ -85,16 +90,22 @@ public final class MethodInvocation {
 	 */
 	public @Nullable Method methodOf(Class<?> type) {
 		for (Method each : type.getMethods()) {
-			if (!Modifier.isStatic(each.getModifiers()) && each.getName().equals(this.method)
-					&& Arrays.equals(typeNames(each), this.parameterTypes)) {
+			if (!Modifier.isStatic(each.getModifiers()) && StoredNames.all(each).contains(this.method)
+					&& hasParametersOf(each)) {
 				return each;
 			}
 		}
 		return null;
 	}
 
+	private boolean hasParametersOf(Method method) {
+		Class<?>[] types = ReactiveTypes.parameterTypes(method);
+		return types.length == this.parameterTypes.length && IntStream.range(0, types.length)
+			.allMatch((i) -> StoredNames.all(types[i]).contains(this.parameterTypes[i]));
+	}
+
 	private static String[] typeNames(Method method) {
-		return Arrays.stream(ReactiveTypes.parameterTypes(method)).map(Class::getName).toArray(String[]::new);
+		return Arrays.stream(ReactiveTypes.parameterTypes(method)).map(StoredNames::of).toArray(String[]::new);
 	}
 
 	public String interfaceName() {

@@ -194,6 +194,10 @@ public final class OnMessageHandlers implements MessageHandlers {
 				&& !method.equals(ClassUtils.getMethod(this.userClass, method.getName(), method.getParameterTypes()));
 	}
 
+	public Class<?> userClass() {
+		return this.userClass;
+	}
+
 	@Override
 	public @Nullable Class<?> implemented(String name) {
 		return this.interfaceMethods.findInterface(name);

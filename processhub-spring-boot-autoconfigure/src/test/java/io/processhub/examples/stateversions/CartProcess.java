@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.processhub.annotation.Durability;
+import io.processhub.annotation.FormerNames;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
+@FormerNames("basket")
 @HubProcess(value = "cart", onDemand = "cart-*", idle = "15m", durable = Durability.STORE)
 class CartProcess {
 

@@ -53,7 +53,7 @@ class ChangingCodeTests {
 			hub.call("cart-2", "tea").join();
 		}
 		this.secondRelease = start(CustomerProcess.class, WalletProcess.class, WalletUpgrade.class, SecondTill.class,
-				SecondPurse.class, CartProcess.class, BasketProcess.class);
+				SecondPurse.class, CartProcess.class);
 		this.hub = this.secondRelease.getBean(ProcessHubOperations.class);
 	}
 
@@ -89,7 +89,7 @@ class ChangingCodeTests {
 		assertThat(this.hub.call("cart-3", "milk", Integer.class).join()).isEqualTo(1);
 		assertThat(this.hub.stored(StoredQuery.all().withIdPrefix("cart-")).join().items())
 			.extracting(StoredProcessInfo::type)
-			.containsExactly("basket", "basket", "cart");
+			.containsExactly("cart", "cart", "cart");
 	}
 
 	private static ConfigurableApplicationContext start(Class<?>... beans) {

@@ -17,6 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.value.SortedContainers;
+import io.processhub.value.StoredNames;
 import io.processhub.value.ValueRefusedException;
 
 /**
@@ -45,7 +46,7 @@ record CollectionWriter(ValueWriter values, ValueOutput out, CodecContext contex
 			this.out.writeData(this.context.serialization().toBytes(array));
 			return;
 		}
-		this.out.begin(ValueKind.ARRAY).writeString(array.getClass().getComponentType().getName());
+		this.out.begin(ValueKind.ARRAY).writeString(StoredNames.of(array.getClass().getComponentType()));
 		this.out.inside(array, array.length > 0, () -> writeElements(array));
 	}
 

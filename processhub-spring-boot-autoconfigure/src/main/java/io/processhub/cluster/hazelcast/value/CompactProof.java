@@ -27,6 +27,7 @@ import org.springframework.util.ClassUtils;
 
 import io.processhub.cluster.hazelcast.value.InstanceSerialization.Serializer;
 import io.processhub.value.FieldNames;
+import io.processhub.value.StoredNames;
 
 /**
  * Decides whether Hazelcast's Compact serialization preserves an object. Compact writes
@@ -78,7 +79,8 @@ final class CompactProof {
 
 	private Check ofClass(Class<?> type) {
 		ValueType valueType = this.types.of(type);
-		if (!isCompact(valueType)) {
+		// Compact would write the current name of a renamed class
+		if (!isCompact(valueType) || StoredNames.isRenamed(type)) {
 			return NEVER;
 		}
 		List<ClassParts.Part> parts = new ArrayList<>();

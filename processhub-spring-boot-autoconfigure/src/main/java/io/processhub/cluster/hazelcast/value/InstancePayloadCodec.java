@@ -77,6 +77,11 @@ public final class InstancePayloadCodec implements PayloadCodec {
 	}
 
 	@Override
+	public void declare(Collection<Class<?>> classes) {
+		this.context.classes().declare(classes);
+	}
+
+	@Override
 	public void check(Type type) {
 		this.declaredTypes.check(type);
 	}

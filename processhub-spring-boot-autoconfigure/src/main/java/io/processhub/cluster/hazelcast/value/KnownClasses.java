@@ -5,18 +5,28 @@
 
 package io.processhub.cluster.hazelcast.value;
 
+import java.lang.reflect.Array;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
+
+import io.processhub.value.RenamedClasses;
+import io.processhub.value.StoredNames;
 
 /**
  * Caches the classes of the values that have been sent or received, and their
  * {@link ClassParts}.
  */
 final class KnownClasses {
+
+	private static final Pattern ARRAY = Pattern.compile("(\\[+)L([^;]+);");
 
 	private final @Nullable ClassLoader classLoader;
 
@@ -26,6 +36,8 @@ final class KnownClasses {
 
 	private final Map<String, ClassParts> received = new ConcurrentHashMap<>();
 
+	private final Set<Class<?>> declared = ConcurrentHashMap.newKeySet();
+
 	private final ValueTypes types;
 
 	KnownClasses(@Nullable ClassLoader classLoader, ValueTypes types) {
@@ -33,8 +45,16 @@ final class KnownClasses {
 		this.types = types;
 	}
 
+	void declare(Collection<Class<?>> classes) {
+		this.declared.addAll(classes);
+		classes.stream()
+			.filter(StoredNames::isRenamed)
+			.forEach((type) -> StoredNames.all(type).forEach((name) -> this.byName.put(name, type)));
+	}
+
 	/**
-	 * Load a class by name. The class is not initialized, so none of its code runs.
+	 * Load a class by its current or a former name. The class is not initialized, so none
+	 * of its code runs.
 	 */
 	Class<?> named(String name) {
 		Class<?> known = this.byName.get(name);
@@ -46,10 +66,19 @@ final class KnownClasses {
 			found = ClassUtils.forName(name, this.classLoader);
 		}
 		catch (ClassNotFoundException | LinkageError | IllegalArgumentException ex) {
-			throw new UnreadableValueException("class " + name + " is not on the class path of this node", ex);
+			found = findRenamed(name);
+			if (found == null) {
+				throw new UnreadableValueException("class " + name + " is not on the class path of this node", ex);
+			}
 		}
 		this.byName.put(name, found);
 		return found;
+	}
+
+	private @Nullable Class<?> findRenamed(String name) {
+		Matcher array = ARRAY.matcher(name);
+		return array.matches() ? Array.newInstance(named(array.group(2)), new int[array.group(1).length()]).getClass()
+				: RenamedClasses.search(name, this.declared, this.classLoader);
 	}
 
 	ClassParts parts(Class<?> type) {

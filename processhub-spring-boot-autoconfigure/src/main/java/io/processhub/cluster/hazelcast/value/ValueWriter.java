@@ -25,6 +25,7 @@ import org.springframework.util.StringUtils;
 import io.processhub.memory.SizeLimitException;
 import io.processhub.value.FieldNames;
 import io.processhub.value.ProcessHandles;
+import io.processhub.value.StoredNames;
 import io.processhub.value.ValueRefusedException;
 
 /**
@@ -110,7 +111,7 @@ final class ValueWriter {
 			case SCALAR -> writeByHazelcast(value);
 			case STRING -> writeString((String) value);
 			case ENUM -> this.out.begin(ValueKind.ENUM)
-				.writeString(((Enum<?>) value).getDeclaringClass().getName())
+				.writeString(StoredNames.of(((Enum<?>) value).getDeclaringClass()))
 				.writeString(FieldNames.all((Enum<?>) value).get(0));
 			case OPTIONAL -> writeNested(ValueKind.OPTIONAL, value, ((Optional<?>) value).orElse(null));
 			case ENTRY -> collections().writeEntry((Map.Entry<?, ?>) value);
@@ -259,7 +260,7 @@ final class ValueWriter {
 	private void writeParts(Object value) {
 		ClassParts type = this.context.classes().parts(value.getClass());
 		List<ClassParts.Part> parts = type.parts();
-		this.out.begin(ValueKind.RECORD).writeString(value.getClass().getName()).writeInt(parts.size());
+		this.out.begin(ValueKind.RECORD).writeString(StoredNames.of(value.getClass())).writeInt(parts.size());
 		WrapperWriter wrappers = wrappers();
 		this.out.inside(value, !parts.isEmpty(), () -> {
 			for (int i = 0; i < parts.size(); i++) {
