@@ -114,6 +114,7 @@ public final class ProcessHubAutoConfiguration {
 			HubProcesses beans = found.getOrDefault(id, HubProcesses.NONE);
 			HubEngineStrategies resolved = strategies.resolve(id, hub);
 			ProcessTypes.check(id, resolved, beans.types(), stored);
+			StrategyWarnings.warn(id, resolved, beans.types());
 			WorkflowStoreCheck.check(id, beans.types().values(), beanFactory.getBeanProvider(ProcessStore.class),
 					codecs);
 			HubEngineSettings settings = new HubSettingsMapper(id, resolved.distribution().isGuided(),

@@ -59,7 +59,9 @@ final class ConfiguredProcesses {
 	 * @return completes when the processes are running or the first attempt has failed
 	 */
 	CompletionStage<Void> start() {
-		return start(this.hub.settings.processes().stream().filter(this::isForThisNode).toList(), false);
+		List<ProcessSpec> processes = this.hub.settings.processes().stream().filter(this::isForThisNode).toList();
+		this.hub.staticProcesses.check(processes, this.hub.settings.childMapping());
+		return start(processes, false);
 	}
 
 	/**

@@ -63,6 +63,7 @@ import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.lifecycle.StartErrors;
 import io.processhub.engine.lifecycle.StartResults;
 import io.processhub.engine.lifecycle.Starter;
+import io.processhub.engine.lifecycle.StaticProcessCheck;
 import io.processhub.engine.lifecycle.Stopper;
 import io.processhub.engine.lifecycle.SuccessorActivator;
 import io.processhub.engine.messages.MessageTable;
@@ -321,6 +322,8 @@ final class HubParts {
 
 	final ProcessExpiry expiry;
 
+	final StaticProcessCheck staticProcesses;
+
 	final @Nullable DurableMessages durable;
 
 	final ReportCollector collector = new ReportCollector(this);
@@ -342,7 +345,7 @@ final class HubParts {
 		this.busy = new BusyIds();
 		this.registry = new Registry(listener);
 		ports.codec().declare(DeclaredClasses.of(types.values(), List.of()));
-PayloadCodec codec = ports.codec().withHandles(new RoutedHandles(settings.hubId(), this::sender));
+		PayloadCodec codec = ports.codec().withHandles(new RoutedHandles(settings.hubId(), this::sender));
 		PayloadSerializer payloads = new PayloadSerializer(settings.hubId(), codec);
 		this.directory = new DirectoryClient(ports.directory(), this.registry, ports.membership());
 		this.requests = new Requests(this.context, ports.membership(), ports.messaging(), ports.broadcast());
@@ -475,6 +478,7 @@ PayloadCodec codec = ports.codec().withHandles(new RoutedHandles(settings.hubId(
 				localStart, startErrors);
 		SpecReader specs = new SpecReader(this.context, this.nodes, payloads, strategies.distribution(), this.lookup,
 				this.hooks);
+		this.staticProcesses = new StaticProcessCheck(this.context, this.registry, specs, payloads);
 		this.commands = new ProcessCommands(this.context, this.registry, this.directory, this.synchronizer,
 				this.absence, observer, readiness, this.calls, this.stopper, this.starter, specs, startErrors,
 				new StartResults(this.context, this.registry, this.nodes, this.sender));

@@ -28,11 +28,13 @@ import io.processhub.engine.database.StoreTime;
 import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.move.ShutdownDeadline;
 import io.processhub.engine.replication.ReplicatedStates;
+import io.processhub.engine.rows.AbandonedStateCheck;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.tasks.TaskDispatcher;
 import io.processhub.engine.view.MemberListUpdater;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.hook.HookDispatcher;
+import io.processhub.store.MessagePolicy;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.Backoff;
@@ -190,6 +192,7 @@ final class NodeSession {
 					this.hub.storeTime.start(this.hub.context, this.hub.readiness);
 				}
 				this.hub.storeReachability.start();
+				checkStoredProcesses();
 				if (this.hub.durable != null) {
 					this.hub.durable.start();
 				}
@@ -200,6 +203,17 @@ final class NodeSession {
 				.thenCompose((unlisted) -> CompletableFuture.failedStage(failure)))
 			.thenAccept((started) -> logger
 				.debug("Hub '%s' runs on %s".formatted(this.hub.context.hubId(), this.hub.context.node())));
+	}
+
+	private void checkStoredProcesses() {
+		HubEngineStore store = this.hub.ports.store();
+		MessagePolicy policy = (store != null) ? store.messages() : null;
+		// A node without process types is only a client
+		if (store != null && policy != null && !this.hub.context.types().isEmpty()) {
+			store.executor()
+				.execute(new AbandonedStateCheck(this.hub.context, this.hub.nodes.cluster(), store.store(),
+						policy.codec())::run);
+		}
 	}
 
 	private CompletionStage<Boolean> readStoreClock() {

@@ -1,0 +1,59 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure;
+
+import java.util.List;
+import java.util.Map;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.engine.HubEngineStrategies;
+import io.processhub.process.HandoverAware;
+import io.processhub.process.RoleAware;
+import io.processhub.strategy.RedundancySignal;
+import io.processhub.strategy.migration.HotSwap;
+import io.processhub.strategy.redundancy.Replication;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.handler.OnMessageHandlers;
+
+/**
+ * Warns at startup about strategy options that disable what a process class relies on.
+ */
+final class StrategyWarnings {
+
+	private static final Log logger = LogFactory.getLog(StrategyWarnings.class);
+
+	private StrategyWarnings() {
+	}
+
+	static void warn(String hub, HubEngineStrategies strategies, Map<String, ProcessType> types) {
+		if (strategies.migration() instanceof HotSwap swap && !swap.handover()) {
+			List<String> stateful = ProcessTypes.names(types, (type) -> !type.states().isWriteThrough()
+					&& (type.states().access() != null || isA(HandoverAware.class, type)));
+			if (!stateful.isEmpty()) {
+				logger.warn(
+						("The process types %s have state, but lose all changes since their last checkpoint in each migration with 'hot-swap'. "
+								+ "Set 'processhub.hubs.%s.migration.handover' to true")
+							.formatted(stateful, hub));
+			}
+		}
+		if (strategies.redundancy() instanceof Replication replication
+				&& replication.signal() == RedundancySignal.NONE) {
+			List<String> roleAware = ProcessTypes.names(types, (type) -> isA(RoleAware.class, type));
+			if (!roleAware.isEmpty()) {
+				logger.warn(("The process types %s implement RoleAware, but roleChanged() is never called. "
+						+ "Set 'processhub.hubs.%s.redundancy.redundancy-signal' to 'all'")
+					.formatted(roleAware, hub));
+			}
+		}
+	}
+
+	private static boolean isA(Class<?> callback, ProcessType type) {
+		return type.handlers() instanceof OnMessageHandlers handlers && callback.isAssignableFrom(handlers.userClass());
+	}
+
+}

@@ -1,0 +1,110 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.lifecycle;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import io.processhub.ProcessSpec;
+import io.processhub.ProcessState;
+import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.StoredSpec;
+import io.processhub.engine.protocol.PayloadSerializer;
+import io.processhub.engine.support.HubContext;
+import io.processhub.registry.Registry;
+
+/**
+ * Warns at startup if a static process already exists with other settings than this node
+ * has configured. The values are not logged, because an argument can contain secrets.
+ */
+public final class StaticProcessCheck {
+
+	private static final Log logger = LogFactory.getLog(StaticProcessCheck.class);
+
+	private final HubContext context;
+
+	private final Registry registry;
+
+	private final SpecReader specs;
+
+	private final PayloadSerializer payloads;
+
+	public StaticProcessCheck(HubContext context, Registry registry, SpecReader specs, PayloadSerializer payloads) {
+		this.context = context;
+		this.registry = registry;
+		this.specs = specs;
+		this.payloads = payloads;
+	}
+
+	public void check(List<ProcessSpec> configured, Map<String, List<String>> nodes) {
+		// Hooks make the specs differ on purpose, and must run only for a start
+		if (this.specs.hasAlterHooks()) {
+			return;
+		}
+		Map<String, List<String>> ignored = new TreeMap<>();
+		for (ProcessSpec spec : configured) {
+			ProcessRecord existing = this.registry.get(spec.id());
+			if (existing != null && existing.state() != ProcessState.FAILED) {
+				ignored.put(spec.id(), differences(spec, nodes, existing.spec()));
+			}
+		}
+		ignored.values().removeIf(List::isEmpty);
+		if (!ignored.isEmpty()) {
+			logger.warn(("Hub '%s' ignores the changed settings of static processes that already exist: %s. "
+					+ "To apply the settings, call hub.stop(id), which deletes the state, and restart an updated node. "
+					+ "Processes that are declared with hub.ensure() apply new settings and keep their state")
+				.formatted(this.context.hubId(), ignored));
+		}
+	}
+
+	private List<String> differences(ProcessSpec configured, Map<String, List<String>> nodes, StoredSpec existing) {
+		StoredSpec wanted;
+		try {
+			wanted = this.specs.read(List.of(configured), Map.of(), this.specs.mapping(nodes)).get(0);
+		}
+		catch (RuntimeException ex) {
+			// The start reports an invalid spec
+			return List.of();
+		}
+		Map<String, Boolean> equal = Map.of("type", wanted.type().equals(existing.type()), "argument",
+				hasEqualArgument(wanted, existing), "restart", wanted.restart() == existing.restart(),
+				"shutdown-timeout", wanted.shutdownTimeout() == existing.shutdownTimeout(), "tag",
+				Objects.equals(wanted.tag(), existing.tag()), "metadata",
+				existing.metadata().entrySet().containsAll(wanted.metadata().entrySet()), "labels",
+				wanted.labels().equals(existing.labels()), "nodes",
+				wanted.nodes().isEmpty() || wanted.nodes().equals(existing.nodes()));
+		return equal.entrySet()
+			.stream()
+			.filter((setting) -> !setting.getValue())
+			.map(Map.Entry::getKey)
+			.sorted()
+			.toList();
+	}
+
+	private boolean hasEqualArgument(StoredSpec wanted, StoredSpec existing) {
+		if (Arrays.equals(wanted.argument(), existing.argument())) {
+			return true;
+		}
+		try {
+			// The class may lack equals(), and another node may have chosen another
+			// encoding
+			Object argument = this.specs.argument(existing);
+			Object configured = this.specs.argument(wanted);
+			return Objects.deepEquals(configured, argument)
+					|| Arrays.equals(this.payloads.codec().encode(configured), this.payloads.codec().encode(argument));
+		}
+		catch (RuntimeException ex) {
+			return false;
+		}
+	}
+
+}

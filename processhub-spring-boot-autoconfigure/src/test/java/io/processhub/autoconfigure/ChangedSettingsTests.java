@@ -1,0 +1,138 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.autoconfigure;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import io.processhub.ProcessHubOperations;
+import io.processhub.ProcessRole;
+import io.processhub.ProcessSpec;
+import io.processhub.StartOptions;
+import io.processhub.annotation.Durability;
+import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.ProcessState;
+import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.process.RoleAware;
+import io.processhub.store.ProcessStore;
+import io.processhub.test.InMemoryProcessStore;
+import io.processhub.test.ProcessHubTestAutoConfiguration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests for the warnings about settings that abandon state or have no effect.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class ChangedSettingsTests {
+
+	private static final String HUB = "processhub.hubs.default.";
+
+	private final InMemoryProcessStore store = new InMemoryProcessStore();
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class,
+				ProcessHubTestAutoConfiguration.class))
+		.withBean(ProcessStore.class, () -> this.store)
+		.withPropertyValues("processhub-test.time=system");
+
+	@Test
+	void abandonedRowsAreReportedBehindManyOthers(CapturedOutput output) {
+		this.runner.withUserConfiguration(Account.class, StoredRoom.class, Ticket.class).run((context) -> {
+			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+			hub.start(IntStream.range(0, 1100).mapToObj((i) -> ProcessSpec.of("account-" + i, "account")).toList(),
+					StartOptions.defaults())
+				.join()
+				.orThrow();
+			hub.start(List.of(ProcessSpec.of("room-1", "room"), ProcessSpec.of("ticket-1", "ticket")),
+					StartOptions.defaults())
+				.join()
+				.orThrow();
+		});
+		this.runner.withUserConfiguration(Account.class, Room.class)
+			.run((context) -> await().untilAsserted(() -> assertThat(output)
+				.contains("such as 'room-1', but the type is not durable = STORE", "@FormerNames(\"ticket\")")
+				.doesNotContain("processes of type 'account'")));
+	}
+
+	@Test
+	void changedSettingsOfAStaticProcessAreReportedWithoutTheirValues(CapturedOutput output) {
+		ApplicationContextRunner configured = this.runner.withUserConfiguration(Account.class)
+			.withPropertyValues(HUB + "processes[0].id=same", HUB + "processes[0].type=account",
+					HUB + "processes[0].argument=a", HUB + "processes[1].id=changed",
+					HUB + "processes[1].type=account");
+		start(configured);
+		assertThat(output).doesNotContain("ignores the changed");
+		start(configured.withPropertyValues(HUB + "processes[1].argument=s3cret", HUB + "processes[1].tag=eu"));
+		assertThat(output).contains("already exist: {changed=[argument, tag]}").doesNotContain("s3cret");
+	}
+
+	@Test
+	void hotSwapWithoutHandoverIsReportedForStateInMemory(CapturedOutput output) {
+		ApplicationContextRunner hotSwap = this.runner.withUserConfiguration(Account.class, Room.class)
+			.withPropertyValues(HUB + "migration.strategy=hot-swap");
+		start(hotSwap.withPropertyValues(HUB + "migration.handover=true"));
+		assertThat(output).doesNotContain("have state");
+		start(hotSwap);
+		assertThat(output).contains("[room] have state", HUB + "migration.handover");
+	}
+
+	@Test
+	void roleAwareWithoutSignalIsReported(CapturedOutput output) {
+		ApplicationContextRunner replicated = this.runner.withUserConfiguration(Standby.class, Room.class)
+			.withPropertyValues(HUB + "redundancy.strategy=replication");
+		start(replicated.withPropertyValues(HUB + "redundancy.redundancy-signal=all"));
+		assertThat(output).doesNotContain("implement RoleAware");
+		start(replicated);
+		assertThat(output).contains("[standby] implement RoleAware", HUB + "redundancy.redundancy-signal");
+	}
+
+	private static void start(ApplicationContextRunner application) {
+		application.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@HubProcess("room")
+	static class Room {
+
+		@ProcessState
+		int count;
+
+	}
+
+	@HubProcess(value = "account", durable = Durability.STORE)
+	static class Account extends Room {
+
+	}
+
+	@HubProcess(value = "room", durable = Durability.STORE)
+	static class StoredRoom extends Room {
+
+	}
+
+	@HubProcess(value = "ticket", durable = Durability.STORE)
+	static class Ticket extends Room {
+
+	}
+
+	@HubProcess("standby")
+	static class Standby implements RoleAware {
+
+		@Override
+		public void roleChanged(ProcessRole role) {
+		}
+
+	}
+
+}
