@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
  * A handle to a process that remains valid when the process moves to another node.
  * References are immutable and thread-safe.
  * <p>
- * {@link #withTimeout}, {@link #withSpec}, {@link #oneWay} and {@link #durable()} each
- * return a new reference with one more option. The options apply to the messages sent
- * through that reference and through its {@linkplain #as(Class) clients}:
- * <pre class="code">
+ * {@link #withTimeout}, {@link #withSpec}, {@link #withIdempotencyKey}, {@link #oneWay}
+ * and {@link #durable()} each return a new reference with one more option. The options
+ * apply to the messages sent through that reference and through its
+ * {@linkplain #as(Class) clients}: <pre class="code">
  * Cart cart = hub.reference("cart-7")
  *     .withSpec(ProcessSpec.of("cart-7", "cart"))
  *     .withTimeout(Duration.ofSeconds(30))
@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
  * </pre>
  * <p>
  * The options can be combined in any order, except that a durable reference can have
- * neither a timeout nor a spec.
+ * neither a timeout nor a spec. An idempotency key applies only to calls.
  *
  * @since 0.1.0
  */
@@ -121,6 +121,26 @@ public interface ProcessReference {
 	 */
 	default ProcessReference withSpec(ProcessSpec spec) {
 		throw DefaultMethods.notImplemented(this, "withSpec");
+	}
+
+	/**
+	 * Return a reference for one call that is safe to retry, from any node. The process
+	 * must be {@code durable = STORE}. It commits the key and the reply with its state,
+	 * and keeps them for {@code processhub.messages.keep-keys}. A repetition receives
+	 * that reply without running the handler, and a different call with the same key
+	 * fails with an {@link IdempotencyKeyMismatchException}.
+	 * <p>
+	 * A call that is rolled back, or that fails without changing the process, does not
+	 * use up its key. If a failed call leaves changes behind, its exception is the reply.
+	 * <p>
+	 * The new reference supports neither one-way messages nor streams, and cannot itself
+	 * be sent to another node.
+	 * @param key identifies the operation among the calls to this process
+	 * @return the new reference
+	 * @throws IllegalStateException if this reference is durable or one-way
+	 */
+	default ProcessReference withIdempotencyKey(String key) {
+		throw DefaultMethods.notImplemented(this, "withIdempotencyKey");
 	}
 
 	/**

@@ -51,8 +51,8 @@ public sealed interface StopSettings permits StopOptions, ErasingStopOptions {
 
 	/**
 	 * Return a copy that also deletes all durable messages for the processes, including
-	 * dead letters and the idempotency keys of handled messages. The messages are deleted
-	 * even if a process does not exist or cannot be stopped.
+	 * dead letters and the idempotency keys of handled messages and calls. The messages
+	 * are deleted even if a process does not exist or cannot be stopped.
 	 * @param erase whether to erase the processes
 	 * @return the copy
 	 */

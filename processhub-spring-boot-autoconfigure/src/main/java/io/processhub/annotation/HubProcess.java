@@ -110,6 +110,20 @@ public @interface HubProcess {
 	ErrorPolicy onError() default ErrorPolicy.REPLY;
 
 	/**
+	 * Whether the changes of a handler that fails are undone: its changes to the state
+	 * and the reminders, its requests, and the messages that it has sent. This applies to
+	 * every kind of message, and needs no database transaction. The failure does not
+	 * count as a crash. Calls, timers, fields that are not part of the state, and changes
+	 * that a checkpoint or a transaction has committed are not undone.
+	 * <p>
+	 * The state is serialized before each handler that is not read-only, and one-way
+	 * messages are sent only after the handler has ended. A transaction that is declared
+	 * on a handler rolls back after a checked exception too.
+	 * @return whether handlers are atomic
+	 */
+	boolean atomic() default false;
+
+	/**
 	 * Whether a handler may run on the thread of its caller, provided that the caller is
 	 * on the same node, the process is idle, and the handler has been measured to be
 	 * fast. Such a call takes about a tenth of the usual time. However, the handler can

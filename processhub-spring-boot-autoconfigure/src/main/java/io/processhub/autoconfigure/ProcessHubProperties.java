@@ -90,8 +90,8 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	 * message to its handler, given as MDC keys or as keys of registered
 	 * ThreadLocalAccessors.
 	 * @param retry Retries of a durable message whose handler has thrown an exception.
-	 * @param keepKeys How long the idempotency key of a durable message is kept after the
-	 * message was handled.
+	 * @param keepKeys How long the idempotency key of a durable message or a call is kept
+	 * after the message was handled.
 	 * @param memoryLimit Maximum heap that queued messages, replies and state snapshots
 	 * may use on this node, for all hubs together. By default a third of the maximum
 	 * heap.

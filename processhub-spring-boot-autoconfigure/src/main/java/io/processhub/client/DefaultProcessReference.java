@@ -29,12 +29,17 @@ import io.processhub.client.ProcessProxy.Mode;
  * exceptions; ignored if the reference is durable
  * @param sendOptions the options for durable messages, or {@code null} if the reference
  * is not durable
+ * @param idempotencyKey the key of the calls, or {@code null} if they have none
  */
-public record DefaultProcessReference(ReferenceTarget target, Mode mode,
-		@Nullable SendOptions sendOptions) implements ProcessReference {
+public record DefaultProcessReference(ReferenceTarget target, Mode mode, @Nullable SendOptions sendOptions,
+		@Nullable String idempotencyKey) implements ProcessReference {
 
 	public DefaultProcessReference {
 		ProcessAddress address = target.address();
+		if (idempotencyKey != null) {
+			Assert.state(sendOptions == null && mode == Mode.CLIENT, () -> conflict(target,
+					"cannot combine withIdempotencyKey() with durable() or oneWay(). " + KeyedTarget.SEND_REMEDY));
+		}
 		if (address.creation() != null) {
 			Assert.state(!address.isSecondaryReplica(),
 					() -> conflict(target, "cannot have a spec, because it refers to a replica. Use reference(id)"));
@@ -52,7 +57,7 @@ public record DefaultProcessReference(ReferenceTarget target, Mode mode,
 	}
 
 	public DefaultProcessReference(ReferenceTarget target) {
-		this(target, Mode.CLIENT, null);
+		this(target, Mode.CLIENT, null, null);
 	}
 
 	private static String conflict(ReferenceTarget target, String reason) {
@@ -94,7 +99,11 @@ public record DefaultProcessReference(ReferenceTarget target, Mode mode,
 			throw new UnsupportedOperationException(conflict(target,
 					"is durable, and a durable message has no reply. Use send(), or a separate reference for calls"));
 		}
-		return (CompletableFuture<R>) (CompletableFuture<?>) target.call(message, replyType);
+		return (CompletableFuture<R>) (CompletableFuture<?>) withKey(target).call(message, replyType);
+	}
+
+	private ProcessProxy.Target withKey(ReferenceTarget target) {
+		return (this.idempotencyKey != null) ? new KeyedTarget(target, this.idempotencyKey) : target;
 	}
 
 	@Override
@@ -104,7 +113,7 @@ public record DefaultProcessReference(ReferenceTarget target, Mode mode,
 			new DurableTarget(this.target, null, this.sendOptions).send(message);
 		}
 		else {
-			this.target.send(message);
+			withKey(this.target).send(message);
 		}
 	}
 
@@ -112,7 +121,7 @@ public record DefaultProcessReference(ReferenceTarget target, Mode mode,
 	public <T> T as(Class<T> type) {
 		return (this.sendOptions != null)
 				? ProcessProxy.create(type, new DurableTarget(this.target, type, this.sendOptions), Mode.PLAIN)
-				: ProcessProxy.create(type, this.target, this.mode);
+				: ProcessProxy.create(type, withKey(this.target), this.mode);
 	}
 
 	@Override
@@ -131,25 +140,33 @@ public record DefaultProcessReference(ReferenceTarget target, Mode mode,
 	}
 
 	private ProcessReference withAddress(ProcessAddress address) {
-		return new DefaultProcessReference(this.target.withAddress(address), this.mode, this.sendOptions);
+		return new DefaultProcessReference(this.target.withAddress(address), this.mode, this.sendOptions,
+				this.idempotencyKey);
+	}
+
+	@Override
+	public ProcessReference withIdempotencyKey(String key) {
+		Assert.hasText(key, "'key' must not be empty");
+		return new DefaultProcessReference(this.target, this.mode, this.sendOptions, key);
 	}
 
 	@Override
 	public ProcessReference oneWay() {
-		return new DefaultProcessReference(this.target, Mode.ONE_WAY, this.sendOptions);
+		return new DefaultProcessReference(this.target, Mode.ONE_WAY, this.sendOptions, this.idempotencyKey);
 	}
 
 	@Override
 	public ProcessReference durable(SendOptions options) {
 		Assert.notNull(options, "'options' must not be null");
-		return new DefaultProcessReference(this.target, this.mode, options);
+		return new DefaultProcessReference(this.target, this.mode, options, this.idempotencyKey);
 	}
 
 	@Override
 	public boolean equals(@Nullable Object other) {
 		return other instanceof DefaultProcessReference that && hub().equals(that.hub())
 				&& this.target.address().equals(that.target.address()) && this.mode == that.mode
-				&& Objects.equals(this.sendOptions, that.sendOptions);
+				&& Objects.equals(this.sendOptions, that.sendOptions)
+				&& Objects.equals(this.idempotencyKey, that.idempotencyKey);
 	}
 
 	@Override

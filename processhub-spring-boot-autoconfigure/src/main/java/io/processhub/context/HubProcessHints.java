@@ -36,7 +36,7 @@ final class HubProcessHints {
 	 */
 	private static final List<String> STORED_RECORDS = List.of("io.processhub.engine.messages.MessageDocument",
 			"io.processhub.engine.messages.DurableMessageSerializer$Json",
-			"io.processhub.engine.rows.StoredSpecSerializer$Json");
+			"io.processhub.engine.messages.CallReplyEntry$Json", "io.processhub.engine.rows.StoredSpecSerializer$Json");
 
 	private final RuntimeHints hints;
 

@@ -30,6 +30,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.directory.Ids;
 import io.processhub.directory.Labels;
+import io.processhub.process.HubRunnable;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
@@ -174,10 +175,20 @@ public final class HubProcessScanner {
 		}
 		return processType
 			.withPersistence(new PersistenceSettings(durability, stateVersion(beanName, annotation, hub), null, fields,
-					this.projections.find(methods, annotation, hub)))
+					this.projections.find(methods, annotation, hub), isAtomic(methods, annotation, hub)))
 			.withOnDemand(onDemand(methods, annotation, hub, durability, fields))
 			.withLabels(labels(beanName, annotation, hub))
 			.withMaxConcurrency(maxConcurrency(beanName, annotation, hub));
+	}
+
+	private static boolean isAtomic(HandlerMethods methods, HubProcess annotation, String hub) {
+		if (annotation.atomic() && HubRunnable.class.isAssignableFrom(methods.userClass())) {
+			throw new HubConfigurationException(hub,
+					"The @HubProcess bean '%s' cannot be atomic, because a rollback would also undo the changes of its background loop."
+						.formatted(methods.beanName()),
+					"Remove 'atomic', or move the handlers and their state to a process that is not a HubRunnable.");
+		}
+		return annotation.atomic();
 	}
 
 	private int maxConcurrency(String beanName, HubProcess annotation, String hub) {

@@ -11,6 +11,7 @@ import io.processhub.engine.backlog.MessageBacklog;
 import io.processhub.engine.backlog.MessageGroups;
 import io.processhub.engine.backlog.UnhandledMessageCheck;
 import io.processhub.engine.messages.AbsentRecipients;
+import io.processhub.engine.messages.CallReplies;
 import io.processhub.engine.messages.DurableSender;
 import io.processhub.engine.messages.LostRuns;
 import io.processhub.engine.messages.MessageDeletions;
@@ -39,11 +40,11 @@ import io.processhub.engine.view.Cluster;
  * @param backlog lists, redrives and drops unhandled messages
  * @param groups counts unhandled messages by status and error
  */
-record DurableMessages(MessageTable table, WorkflowMessages workflows, DurableSender sender, MessageWriter writer,
-		MessageReader reader, MessageResults results, MessagePoller poller, MessageBacklog backlog,
-		MessageGroups groups, MessageNotifier notifier, RequestSender requests, TaskDispatcher tasks,
-		UnhandledMessageCheck check, ProcessEraser eraser, AbsentRecipients absent, MessageDeletions deletions,
-		LostRuns lostRuns) {
+record DurableMessages(MessageTable table, CallReplies callReplies, WorkflowMessages workflows, DurableSender sender,
+		MessageWriter writer, MessageReader reader, MessageResults results, MessagePoller poller,
+		MessageBacklog backlog, MessageGroups groups, MessageNotifier notifier, RequestSender requests,
+		TaskDispatcher tasks, UnhandledMessageCheck check, ProcessEraser eraser, AbsentRecipients absent,
+		MessageDeletions deletions, LostRuns lostRuns) {
 
 	void start() {
 		this.tasks.start();

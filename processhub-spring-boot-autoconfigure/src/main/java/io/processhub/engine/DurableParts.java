@@ -12,6 +12,7 @@ import io.processhub.engine.events.Observer;
 import io.processhub.engine.lifecycle.BatchingProcessCreator;
 import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.messages.AbsentRecipients;
+import io.processhub.engine.messages.CallReplies;
 import io.processhub.engine.messages.CommitReads;
 import io.processhub.engine.messages.DurableSender;
 import io.processhub.engine.messages.LostRuns;
@@ -68,8 +69,8 @@ final class DurableParts {
 		DurableSender sender = new DurableSender(hub.calls, table, writer, notifier,
 				new MessageReplacements(messages, tasks::currentMessageId), specs, observer, ports.propagation(),
 				ports.scheduler(), hub.settings.callTimeout());
-		return new DurableMessages(table, messages, sender, writer, reader, results,
-				new MessagePoller(context, hub.nodes, readiness, table, notifier),
+		return new DurableMessages(table, new CallReplies(context, table, ports.codec()), messages, sender, writer,
+				reader, results, new MessagePoller(context, hub.nodes, readiness, table, notifier),
 				new MessageBacklog(messages, notifier), new MessageGroups(context, table, notifier), notifier,
 				new RequestSender(context, sender, messages, notifier), tasks,
 				new UnhandledMessageCheck(context, hub.registry, messages),

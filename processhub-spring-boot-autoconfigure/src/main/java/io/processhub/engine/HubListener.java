@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.MessageHandlerException;
 import io.processhub.MessageSerializationException;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.routing.RoutedMessage;
@@ -24,11 +25,13 @@ import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.CommitFaults;
 import io.processhub.supervisor.Envelope;
+import io.processhub.supervisor.ReplyEntry;
 import io.processhub.supervisor.StoredSender;
 import io.processhub.supervisor.StreamCall;
 import io.processhub.supervisor.StreamSource;
 import io.processhub.supervisor.SupervisorListener;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
@@ -164,6 +167,17 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	public CommitFaults faults() {
 		HubEngineStore store = this.hub.ports.store();
 		return (store != null) ? store.faults() : CommitFaults.NONE;
+	}
+
+	@Override
+	public ReplyEntry replyEntry(String id, String key, Object message, HandlerMethod method) {
+		try {
+			return this.hub.messages().callReplies().entry(id, key, message, method);
+		}
+		catch (IllegalStateException ex) {
+			throw new MessageHandlerException(this.hub.context.hubId(), id,
+					"Process '%s' cannot be called with an idempotency key. %s".formatted(id, ex.getMessage()));
+		}
 	}
 
 	@Override

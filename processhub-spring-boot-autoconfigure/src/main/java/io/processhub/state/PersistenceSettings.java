@@ -20,9 +20,10 @@ import io.processhub.annotation.Durability;
  * @param access reads and writes the {@code @ProcessState} fields, or {@code null} if the
  * class has none
  * @param projection the projections of the state, or {@code null} if there are none
+ * @param atomic whether the changes of a failed handler are undone
  */
 public record PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json,
-		@Nullable StateAccess access, @Nullable Projection projection) {
+		@Nullable StateAccess access, @Nullable Projection projection, boolean atomic) {
 
 	/**
 	 * The settings of a type whose state is lost with its node.
@@ -36,6 +37,11 @@ public record PersistenceSettings(Durability durability, int version, @Nullable 
 	public PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json,
 			@Nullable StateAccess access) {
 		this(durability, version, json, access, null);
+	}
+
+	public PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json,
+			@Nullable StateAccess access, @Nullable Projection projection) {
+		this(durability, version, json, access, projection, false);
 	}
 
 	/**

@@ -35,6 +35,22 @@ public record NewMessage(String processId, @Nullable String key, String name, by
 	public static final String TIMEOUT_KEY_PREFIX = "processhub.timeout:";
 
 	/**
+	 * The name of a {@linkplain #isCallReply() reply to a call}, and the prefix of its
+	 * key.
+	 */
+	public static final String CALL_REPLY_NAME = "processhub.call-reply";
+
+	/**
+	 * Return whether this is the reply to a call with an idempotency key. Such a message
+	 * is never delivered, and expires at its due time.
+	 * @return whether the message is stored as handled
+	 * @see WorkflowMessageStore#supportsCallReplies()
+	 */
+	public boolean isCallReply() {
+		return CALL_REPLY_NAME.equals(this.name);
+	}
+
+	/**
 	 * Return the key of the timeout that this message makes obsolete.
 	 * @return the key, or {@code null} if this message cancels no timeout
 	 * @see WorkflowMessageStore#cancelsTimeouts()

@@ -217,6 +217,28 @@ public interface WorkflowMessageStore extends MessageStore {
 	}
 
 	/**
+	 * Return whether this store supports calls with idempotency keys, without blocking.
+	 * Such a store adds a {@linkplain NewMessage#isCallReply() reply} as a handled
+	 * message whose key and body are retained until its due time. The store must also
+	 * implement {@link #findCallReplies} and {@link #prepareReplacement}.
+	 * @return {@code false} by default
+	 */
+	default boolean supportsCallReplies() {
+		return false;
+	}
+
+	/**
+	 * Read the replies with the given keys. The result must include every committed reply
+	 * that has not been deleted, even an expired one.
+	 * @param hub the hub id
+	 * @param keys the distinct {@linkplain NewMessage#key() keys} of replies
+	 * @return the bodies by key
+	 */
+	default Map<String, byte[]> findCallReplies(String hub, List<String> keys) {
+		throw new UnsupportedOperationException("findCallReplies() is not implemented by " + getClass().getName());
+	}
+
+	/**
 	 * Store whether a task is paused. The default implementation stores nothing.
 	 * @param hub the hub id
 	 * @param task the name of the task
@@ -269,7 +291,8 @@ public interface WorkflowMessageStore extends MessageStore {
 	}
 
 	/**
-	 * Delete the idempotency keys of the messages that the given processes have handled.
+	 * Delete the idempotency keys of the messages that the given processes have handled,
+	 * including their replies to calls.
 	 * @param hub the hub id
 	 * @param processIds the process ids
 	 */

@@ -75,6 +75,29 @@ public final class CallOrigin {
 	}
 
 	/**
+	 * Return the turn of the handler that made the call, if that handler is atomic and is
+	 * still running.
+	 */
+	@Nullable Turn atomicTurn() {
+		if (this.turn == null || !this.turn.cell().type().states().atomic()) {
+			return null;
+		}
+		synchronized (this.turn.cell()) {
+			return (this.turn.current() == this.message.get() && this.turn.atomicHandler() != null) ? this.turn : null;
+		}
+	}
+
+	/**
+	 * Hold a one-way message of a callback until the atomic handler that made the call
+	 * has ended.
+	 * @return {@code false} if no such handler is running
+	 */
+	boolean hold(Runnable sendAction, int size) {
+		AtomicHandler handler = (this.turn != null) ? this.turn.atomicHandler() : null;
+		return handler != null && atomicTurn() != null && handler.hold(sendAction, size);
+	}
+
+	/**
 	 * Return the task group of the calling process, or {@code null} if the caller is not
 	 * a process.
 	 */

@@ -8,6 +8,8 @@ package io.processhub.supervisor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -78,9 +80,19 @@ public final class CallingProcesses {
 		if (current != null) {
 			current.send(sendAction, size);
 		}
-		else {
+		else if (!inheritedOrigin().hold(sendAction, size)) {
 			sendAction.run();
 		}
+	}
+
+	/**
+	 * Hold the write of a durable message until the current handler has succeeded.
+	 * @return {@code null} if no atomic handler is running, so that the caller must write
+	 */
+	public @Nullable HeldWrite holdIfAtomic(Supplier<CompletionStage<Boolean>> write) {
+		Turn current = sendingTurn();
+		AtomicHandler handler = (current != null) ? current.atomicHandler() : null;
+		return (handler != null) ? handler.hold(write) : null;
 	}
 
 	/**
@@ -91,8 +103,7 @@ public final class CallingProcesses {
 	public CallOrigin beginCall() {
 		Turn current = this.context.waits.currentTurn();
 		if (current == null) {
-			CallOrigin origin = this.inheritedOrigin.get();
-			return (origin != null) ? origin : CallOrigin.OUTSIDE;
+			return inheritedOrigin();
 		}
 		current.flushMessages();
 		int flags = Bulkhead.FROM_HANDLER;
@@ -109,6 +120,20 @@ public final class CallingProcesses {
 			}
 		}
 		return new CallOrigin(flags, permits, this.inheritedOrigin, current);
+	}
+
+	private CallOrigin inheritedOrigin() {
+		CallOrigin origin = this.inheritedOrigin.get();
+		return (origin != null) ? origin : CallOrigin.OUTSIDE;
+	}
+
+	/**
+	 * Return the turn to which the durable messages of the calling thread belong. The
+	 * callbacks on the calls of an atomic handler count as part of that handler.
+	 */
+	private @Nullable Turn sendingTurn() {
+		Turn current = this.context.waits.currentTurn();
+		return (current != null) ? current : inheritedOrigin().atomicTurn();
 	}
 
 	/**
@@ -136,7 +161,7 @@ public final class CallingProcesses {
 	 * while the handler was running
 	 */
 	public @Nullable StoredSender storedSender() {
-		Turn current = this.context.waits.currentTurn();
+		Turn current = sendingTurn();
 		if (current == null || current.cell().persistence().storeCommits() == null) {
 			return null;
 		}
@@ -153,7 +178,7 @@ public final class CallingProcesses {
 	 * Return whether the calling thread is running the code of the given process.
 	 */
 	public boolean isCurrentProcess(String id) {
-		Turn current = this.context.waits.currentTurn();
+		Turn current = sendingTurn();
 		return current != null && current.cell().id.equals(id);
 	}
 

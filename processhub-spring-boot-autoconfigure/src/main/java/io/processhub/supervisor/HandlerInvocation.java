@@ -7,6 +7,8 @@ package io.processhub.supervisor;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -69,6 +71,10 @@ final class HandlerInvocation {
 	 */
 	private @Nullable StreamCall stream;
 
+	private @Nullable String idempotencyKey;
+
+	private @Nullable IdempotentCall idempotentCall;
+
 	private @Nullable MethodStatistics statistics;
 
 	HandlerInvocation(Turn turn) {
@@ -102,6 +108,9 @@ final class HandlerInvocation {
 		try {
 			message = message();
 			handler = handlerOf(message);
+			if (this.idempotencyKey != null) {
+				this.idempotentCall = IdempotentCall.of(this.instance, this.idempotencyKey, message, handler);
+			}
 		}
 		catch (Throwable ex) {
 			return finishMessage(Outcome.undeliverable(this.context, this.cell.id, this.envelope, ex));
@@ -140,6 +149,13 @@ final class HandlerInvocation {
 			return RequestOutcome.IGNORED;
 		}
 		Object message = this.envelope.message();
+		if (message instanceof KeyedCall.Serialized serialized) {
+			message = serialized.decode(this.context.codec);
+		}
+		if (message instanceof KeyedCall keyed) {
+			this.idempotencyKey = keyed.key();
+			message = keyed.message();
+		}
 		if (message instanceof StreamCall call) {
 			this.stream = call;
 			return call.call().decode(this.context.codec);
@@ -170,6 +186,18 @@ final class HandlerInvocation {
 			return Outcome.undeliverable(this.context, this.cell.id, this.envelope,
 					this.context.expired.drop(this.cell));
 		}
+		if (this.idempotentCall != null) {
+			CompletableFuture<Optional<byte[]>> lookup = this.idempotentCall.lookUp(this.envelope);
+			if (lookup == null) {
+				this.turn.putBackAndRelease();
+				return null;
+			}
+			Outcome earlier = this.idempotentCall.replay(this.envelope, lookup);
+			if (earlier != null) {
+				this.cell.recordActivity(startedAt);
+				return earlier.isFromHandler() ? replyToDuplicate(earlier) : earlier;
+			}
+		}
 		if (!handler.isReadOnly() && !(this.envelope instanceof Tick)
 				&& this.context.stateMonitor.isRefused(this.cell.id, method)) {
 			return finishMessage(Outcome.undeliverable(this.context, this.cell.id, this.envelope,
@@ -177,8 +205,7 @@ final class HandlerInvocation {
 		}
 		RecordedReply recorded = findReply(handler);
 		if (recorded != null) {
-			HandlerOutput output = new HandlerOutput(this.cell, replay(recorded), List.of(), 0);
-			return output.proceed(this.persistence.afterDuplicate(output));
+			return replyToDuplicate(replay(recorded));
 		}
 		this.readOnly = handler.isReadOnly();
 		this.asynchronous = handler.isAsynchronous();
@@ -222,9 +249,15 @@ final class HandlerInvocation {
 	 * only where deduplication needs it, because assigning one slows down a local call.
 	 */
 	private @Nullable RecordedReply findReply(MessageHandler handler) {
-		boolean retried = this.envelope.isRetried();
+		// An unused idempotency key proves that an evicted call has not been applied
+		boolean retried = this.envelope.isRetried() && this.idempotentCall == null;
 		return (this.persistence.gatesOutput() && (retried || !handler.isReadOnly()))
 				? this.persistence.findReply(this.envelope.callId(), retried) : null;
+	}
+
+	private Outcome replyToDuplicate(Outcome outcome) {
+		HandlerOutput output = new HandlerOutput(this.cell, outcome, List.of(), 0);
+		return output.proceed(this.persistence.afterDuplicate(output));
 	}
 
 	private void recordEnd(long now) {
@@ -260,7 +293,7 @@ final class HandlerInvocation {
 			return Outcome.undeliverable(this.context, this.cell.id, this.envelope, ex);
 		}
 		try (scope) {
-			this.turn.commit(HandlerCommit.begin(this.instance, this.envelope, handler, message));
+			this.turn.commit(HandlerCommit.begin(this.instance, this.envelope, handler, message, this.idempotentCall));
 			Object result = invoke(handler, message);
 			if (this.stream != null) {
 				result = this.context.listener.stream(this.stream,
@@ -354,7 +387,6 @@ final class HandlerInvocation {
 		TransactionResult transaction = takeTransactionResult(handled, this.asynchronous && !this.readOnly);
 		Outcome outcome = withResult(handled, transaction);
 		HandlerCommit commit = this.turn.commit();
-		this.turn.commit(null);
 		if (commit != null && outcome.kind() == Outcome.Kind.HANDLED) {
 			outcome = commit.afterHandler(outcome, transaction);
 			if (transaction == TransactionResult.NONE) {
@@ -369,12 +401,15 @@ final class HandlerInvocation {
 			}
 		}
 		Throwable error = outcome.error();
+		boolean rolledBack = (error != null && commit != null && commit.rollBack())
+				|| transaction == TransactionResult.ROLLED_BACK || transaction == TransactionResult.DISCARDED;
+		this.turn.commit(null);
 		if (error != null && outcome.kind() == Outcome.Kind.FAILED) {
 			this.cell.type().monitor().failed();
 			if (this.statistics != null) {
 				this.statistics.failed(this.context.scheduler.nanoTime(), Histogram.Failure.ERROR);
 			}
-			if (transaction == TransactionResult.ROLLED_BACK || transaction == TransactionResult.DISCARDED) {
+			if (rolledBack) {
 				rolledBack(error);
 			}
 			else if (commit == null || !commit.isLost()) {
@@ -391,7 +426,7 @@ final class HandlerInvocation {
 			this.instance.handledSuccessfully();
 		}
 		if (commit != null) {
-			commit.end(error != null);
+			commit.end(this.turn, error, rolledBack);
 		}
 		return persist(outcome);
 	}
@@ -486,8 +521,8 @@ final class HandlerInvocation {
 	}
 
 	/**
-	 * Handle an exception from a handler whose transaction has been rolled back. This
-	 * does not count as a crash under any error policy, although {@code RESTART} still
+	 * Handle an exception from a handler whose changes have been rolled back. This does
+	 * not count as a crash under any error policy, although {@code RESTART} still
 	 * replaces the instance.
 	 */
 	private void rolledBack(Throwable error) {

@@ -348,6 +348,16 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	@Override
+	public void beforeCheckpoint() {
+		HandlerCommit.of(this).ifPresent(HandlerCommit::beforeCheckpoint);
+	}
+
+	@Override
+	public void afterCheckpoint(Snapshot snapshot) {
+		HandlerCommit.of(this).ifPresent((commit) -> commit.afterCheckpoint(snapshot));
+	}
+
+	@Override
 	public void revertTo(@Nullable EncodedState state) {
 		boolean replaced;
 		synchronized (this.cell) {

@@ -51,7 +51,9 @@ final class RestartHandler {
 		Throwable crash = this.instance.crash();
 		this.instance.endStreams(false);
 		this.cell.persistence().onCrash(this.instance);
-		keepState(crash);
+		if (shouldRestart(crash)) {
+			keepState();
+		}
 		InstanceCallbacks.destroy(this.instance, this.cell.type());
 		if (this.instance.isRolledBack()) {
 			// Restart without a backoff after a rollback. The failed message has its own
@@ -69,13 +71,16 @@ final class RestartHandler {
 	void handleEnd() {
 		if (this.instance.isRolledBack()) {
 			this.instance.endStreams(false);
+			keepState();
 			InstanceCallbacks.stopping(this.instance, StopReason.MIGRATED);
 			InstanceCallbacks.destroy(this.instance, this.cell.type());
 			restart(this.cell.restartHistory(), Duration.ZERO);
 			return;
 		}
 		this.instance.endStreams(!shouldRestart(null));
-		keepState(null);
+		if (shouldRestart(null)) {
+			keepState();
+		}
 		InstanceCallbacks.stopping(this.instance, StopReason.STOPPED);
 		InstanceCallbacks.destroy(this.instance, this.cell.type());
 		restart(null, false);
@@ -108,10 +113,7 @@ final class RestartHandler {
 	 * it. {@code CLUSTER} and {@code STORE} processes capture nothing, because they
 	 * restart from their last persisted snapshot.
 	 */
-	private void keepState(@Nullable Throwable crash) {
-		if (!shouldRestart(crash)) {
-			return;
-		}
+	private void keepState() {
 		StatePersistence persistence = this.cell.persistence();
 		try {
 			Snapshot snapshot = persistence.captureForRestart(this.instance);

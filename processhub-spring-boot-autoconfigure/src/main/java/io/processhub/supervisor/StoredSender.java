@@ -85,7 +85,10 @@ public final class StoredSender {
 	 * or of {@code null} if the handler is running or has ended
 	 */
 	public Supplier<@Nullable Object> blockedOn() {
-		Cell cell = this.instance.cell();
+		return blockedOn(this.instance.cell());
+	}
+
+	static Supplier<@Nullable Object> blockedOn(Cell cell) {
 		Envelope handled = cell.current();
 		return () -> {
 			synchronized (cell) {
@@ -107,7 +110,10 @@ public final class StoredSender {
 	 * @return a stage that completes with whether the change is known to be committed
 	 */
 	public CompletionStage<Boolean> include(MessageChange change) {
-		return this.commits.include(change).committed();
+		CompletionStage<Boolean> committed = this.commits.include(change).committed();
+		// A callback on another thread may have outlived its handler
+		this.instance.cell().scheduleIfNeeded();
+		return committed;
 	}
 
 	/**

@@ -14,6 +14,7 @@ import io.processhub.MessageSerializationException;
 import io.processhub.observation.MethodFigures;
 import io.processhub.process.RequestOptions;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.persistence.StateWriter;
 
 /**
@@ -97,6 +98,13 @@ public interface SupervisorListener {
 
 	default CommitFaults faults() {
 		return CommitFaults.NONE;
+	}
+
+	/**
+	 * Return the entry in the store for the idempotency key of a call.
+	 */
+	default ReplyEntry replyEntry(String id, String key, Object message, HandlerMethod method) {
+		throw new UnsupportedOperationException("This supervisor has no idempotency keys");
 	}
 
 	/**

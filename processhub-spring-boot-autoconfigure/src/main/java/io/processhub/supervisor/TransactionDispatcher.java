@@ -55,8 +55,9 @@ final class TransactionDispatcher implements TransactionListener {
 		if (instance.incompleteReversal() == null) {
 			// A read-only handler normally writes no snapshot in its transaction. It must
 			// write one for a durable message or a reminder ('redelivered'), because the
-			// commit has to record that message as handled
-			if (turn.isHandlerReadOnly() && !redelivered) {
+			// commit has to record that message as handled, and likewise for a key
+			HandlerCommit commit = turn.commit();
+			if (turn.isHandlerReadOnly() && !redelivered && (commit == null || !commit.hasIdempotencyKey())) {
 				commits.beforeReadOnlyHandlerTransaction(instance);
 			}
 			else {
@@ -121,6 +122,12 @@ final class TransactionDispatcher implements TransactionListener {
 		Envelope envelope = (turn != null && turn.isAroundHandler(origin)) ? turn.current() : null;
 		return envelope != null && !(envelope.message() instanceof StreamCall)
 				&& DeferredReply.of(value, envelope.isCall()) != null;
+	}
+
+	@Override
+	public boolean isAtomicHandler(TransactionOrigin origin) {
+		Turn turn = this.context.waits.currentTurn();
+		return turn != null && turn.isAroundHandler(origin) && turn.atomicHandler() != null;
 	}
 
 	@Override

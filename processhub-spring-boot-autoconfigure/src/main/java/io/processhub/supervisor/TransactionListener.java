@@ -92,6 +92,13 @@ public interface TransactionListener {
 	}
 
 	/**
+	 * Return whether a method is the current handler of an atomic process.
+	 */
+	default boolean isAtomicHandler(TransactionOrigin origin) {
+		return false;
+	}
+
+	/**
 	 * Return whether a method is the task that the calling thread is running.
 	 */
 	default boolean isCurrentTask(TransactionOrigin origin) {

@@ -234,6 +234,15 @@ final class Turn implements GroupedTask {
 		return this.commit;
 	}
 
+	/**
+	 * Return the running handler, if the process is atomic.
+	 */
+	@Nullable AtomicHandler atomicHandler() {
+		HandlerCommit running = this.commit;
+		AtomicHandler atomic = (running != null) ? running.atomic() : null;
+		return (atomic != null && atomic.isRunning()) ? atomic : null;
+	}
+
 	void observeAsync(HubObservation observation) {
 		this.asyncObservation = observation;
 	}
@@ -265,6 +274,9 @@ final class Turn implements GroupedTask {
 	}
 
 	void discardSent() {
+		if (this.commit != null) {
+			this.commit.discardSent();
+		}
 		if (this.sent != null) {
 			this.sent.clear();
 		}
@@ -309,6 +321,9 @@ final class Turn implements GroupedTask {
 	 * been persisted. A buffered message is never sent if the state is lost.
 	 */
 	void send(Runnable sendAction, int size) {
+		if (this.commit != null && this.commit.onSend(sendAction, size)) {
+			return;
+		}
 		if (this.sent != null) {
 			this.sent.add(sendAction);
 			this.sentBytes += size;
@@ -416,6 +431,7 @@ final class Turn implements GroupedTask {
 		SupervisorContext context = this.cell.context;
 		SafeLog.error(SupervisorContext.logger, context.describe(this.cell.id, "recovering from an internal error"),
 				error);
+		this.commit = null;
 		Envelope message;
 		Instance instance;
 		synchronized (this.cell) {

@@ -362,6 +362,20 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
+	public boolean supportsCallReplies() {
+		return true;
+	}
+
+	@Override
+	public synchronized Map<String, byte[]> findCallReplies(String hub, List<String> keys) {
+		return entries(hub).values()
+			.stream()
+			.map((entry) -> entry.message)
+			.filter((message) -> message.isCallReply() && keys.contains(message.key()))
+			.collect(Collectors.toMap((message) -> Objects.requireNonNull(message.key()), NewMessage::body));
+	}
+
+	@Override
 	public synchronized boolean setTaskPaused(String hub, String task, boolean paused) {
 		Set<String> tasks = this.pausedTasks.computeIfAbsent(hub, (key) -> new HashSet<>());
 		if (paused) {
@@ -454,7 +468,8 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 		Entry(long id, NewMessage message) {
 			this.id = id;
 			this.message = message;
-			become((message.dueAt() != null) ? MessageStatus.DELAYED : MessageStatus.WAITING, message.dueAt());
+			MessageStatus unhandled = (message.dueAt() != null) ? MessageStatus.DELAYED : MessageStatus.WAITING;
+			become(message.isCallReply() ? null : unhandled, message.dueAt());
 		}
 
 		void become(@Nullable MessageStatus status, @Nullable Instant dueAt) {

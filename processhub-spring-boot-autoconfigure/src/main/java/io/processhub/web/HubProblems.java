@@ -15,6 +15,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 
 import io.processhub.CallTimeoutException;
+import io.processhub.IdempotencyKeyMismatchException;
 import io.processhub.InvalidProcessException;
 import io.processhub.ProcessAlreadyStartedException;
 import io.processhub.ProcessHubException;
@@ -59,6 +60,9 @@ final class HubProblems {
 		if (failure instanceof ProcessAlreadyStartedException) {
 			return HttpStatus.CONFLICT;
 		}
+		if (failure instanceof IdempotencyKeyMismatchException) {
+			return HttpStatus.UNPROCESSABLE_CONTENT;
+		}
 		if (failure instanceof InvalidProcessException) {
 			return HttpStatus.BAD_REQUEST;
 		}
@@ -74,6 +78,8 @@ final class HubProblems {
 			case NOT_FOUND -> "There is no %s.".formatted(process);
 			case CONFLICT -> "The %s already exists.".formatted(process);
 			case BAD_REQUEST -> "The %s is not valid.".formatted(process);
+			case UNPROCESSABLE_CONTENT ->
+				"The %s has received a different request with this idempotency key.".formatted(process);
 			case GATEWAY_TIMEOUT -> "The %s did not answer in time.".formatted(process);
 			default -> "The %s cannot be reached at the moment. Try again later.".formatted(process);
 		};

@@ -19,6 +19,7 @@ import org.springframework.web.server.ServerWebExchange;
 import io.processhub.CallTimeoutException;
 import io.processhub.HubNotRunningException;
 import io.processhub.HubPartitionedException;
+import io.processhub.IdempotencyKeyMismatchException;
 import io.processhub.InvalidProcessException;
 import io.processhub.MailboxFullException;
 import io.processhub.ProcessAlreadyStartedException;
@@ -38,7 +39,8 @@ public final class ReactiveHubExceptionHandler {
 
 	@ExceptionHandler({ ProcessNotFoundException.class, ProcessAlreadyStartedException.class,
 			InvalidProcessException.class, ProcessUnavailableException.class, HubPartitionedException.class,
-			HubNotRunningException.class, MailboxFullException.class, CallTimeoutException.class })
+			HubNotRunningException.class, MailboxFullException.class, CallTimeoutException.class,
+			IdempotencyKeyMismatchException.class })
 	@Nullable ProblemDetail handle(Throwable thrown, ProcessHubException failure, ServerWebExchange exchange) throws Throwable {
 		ServerHttpResponse response = exchange.getResponse();
 		if (response.isCommitted()) {

@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -284,6 +285,22 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 			.containsExactly("a_4");
 		assertThat(store().list(this.hub, "", "", 10)).hasSize(5);
 		assertThat(store().state(this.hub, "nobody").state()).isNull();
+	}
+
+	@Test
+	void callReplyIsNeverDeliveredAndStaysUntilItsErasureOrExpiry() {
+		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		Assumptions.assumeTrue(workflows.supportsCallReplies());
+		Stream.of("a", "b")
+			.forEach((id) -> add(
+					new NewMessage(id, id, NewMessage.CALL_REPLY_NAME, bytes(id), NOW, NOW.plusSeconds(1))));
+		workflows.release(this.hub, NOW, 10);
+		workflows.forgetKeys(this.hub, List.of("b"));
+		assertThat(workflows.findCallReplies(this.hub, List.of("a", "b"))).containsOnlyKeys("a")
+			.containsEntry("a", bytes("a"));
+		assertThat(workflows.findCallReplies("other", List.of("a"))).isEmpty();
+		assertThat(workflows.release(this.hub, NOW.plusSeconds(1), 10).items()).isEmpty();
+		assertThat(workflows.findCallReplies(this.hub, List.of("a"))).isEmpty();
 	}
 
 	@Test

@@ -62,6 +62,7 @@ final class QuietCheck {
 		problem = (problem != null) ? problem : this.workload.rooms().problem(directory);
 		problem = (problem != null) ? problem : this.cluster.workflows().outcomes().problem();
 		problem = (problem != null) ? problem : this.cluster.accounts().problem();
+		problem = (problem != null) ? problem : this.cluster.workflows().keyedCalls().problem();
 		problem = (problem != null) ? problem : running(directory);
 		problem = (problem != null) ? problem : replicas(directory);
 		for (SimulatedMember member : this.cluster.members()) {

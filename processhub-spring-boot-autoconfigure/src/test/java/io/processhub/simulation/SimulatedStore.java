@@ -215,7 +215,8 @@ class SimulatedStore extends InMemoryProcessStore {
 							arguments);
 					return switch (method.getName()) {
 						case "transaction" -> null;
-						case "cancelsTimeouts", "supportsRequestOptions" -> request.get();
+						case "cancelsTimeouts", "supportsCallReplies", "prepareReplacement", "supportsRequestOptions" ->
+							request.get();
 						case "beginRequests" -> maybe(() -> beginRequests(listOf(Long.class, arguments[1])));
 						case "add" -> addMaybe(request);
 						case "save" -> withReads(arguments, () -> commit(listOf(StateCommit.class, arguments[1])));

@@ -96,6 +96,11 @@ class WorkflowSimulationTests {
 	}
 
 	@Test
+	void invariantsHoldWithRepeatedCalls() {
+		assertInvariants("workflows with repeated calls", new KeyedCalls.Plan());
+	}
+
+	@Test
 	void invariantsHoldWithOutageCopies() {
 		assertInvariants("workflows with outage copies", WorkflowsPlan.withOutageCopies());
 	}

@@ -51,6 +51,8 @@ final class Workflows {
 
 	private final SimulatedWorld world;
 
+	private final KeyedCalls keyedCalls;
+
 	private final OutcomeCheck outcomes;
 
 	private final TaskLimitCheck limits;
@@ -64,13 +66,19 @@ final class Workflows {
 	Workflows(SimulatedCluster cluster) {
 		this.cluster = cluster;
 		this.world = cluster.world();
+		this.keyedCalls = new KeyedCalls(cluster);
 		this.outcomes = new OutcomeCheck(cluster);
 		this.limits = new TaskLimitCheck(cluster);
 		this.hung = new HungTasks(cluster);
 	}
 
 	static boolean isOwn(String id) {
-		return id.startsWith(Requester.TYPE) || id.startsWith(Responder.TYPE) || id.startsWith(TaskType.PREFIX);
+		return id.startsWith(Requester.TYPE) || id.startsWith(Responder.TYPE) || id.startsWith(TaskType.PREFIX)
+				|| id.startsWith(KeyedCalls.TYPE);
+	}
+
+	KeyedCalls keyedCalls() {
+		return this.keyedCalls;
 	}
 
 	OutcomeCheck outcomes() {
@@ -90,7 +98,7 @@ final class Workflows {
 			this.outcomes.started(task, context.idempotencyKey());
 			return CompletableFuture.completedFuture(0);
 		}, 1, Duration.ofSeconds(3), (task) -> "");
-		return List.of(this.hung.queueType(member),
+		return List.of(this.hung.queueType(member), this.keyedCalls.type(),
 				stored(Requester.TYPE, Requester.class, Requester.Journal.class, () -> new Requester(this.cluster)),
 				stored(Responder.TYPE, Responder.class, int[].class, () -> new Responder(member)),
 				this.cluster.plan().queueType(this.limits.observe(step, member)),
@@ -124,6 +132,9 @@ final class Workflows {
 	private void act(SimulatedMember member, RandomStream random) {
 		if (this.cluster.plan() instanceof DeletionsPlan plan) {
 			this.hung.act(member, random, plan);
+		}
+		if (this.cluster.plan() instanceof KeyedCalls.Plan) {
+			this.keyedCalls.act(random);
 		}
 		if (random.chance(0.15)) {
 			Job job = new Job(this.numbers++);

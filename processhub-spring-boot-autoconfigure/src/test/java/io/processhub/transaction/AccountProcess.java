@@ -160,4 +160,16 @@ abstract class AccountProcess implements Account {
 
 	}
 
+	/**
+	 * Rolls back after any exception.
+	 */
+	@HubProcess(value = "atomic", onDemand = "atomic-*", durable = Durability.STORE, atomic = true)
+	static class Atomic extends OnMethod {
+
+		Atomic(ProcessContext context, BeanFactory beans) {
+			super(context, beans);
+		}
+
+	}
+
 }

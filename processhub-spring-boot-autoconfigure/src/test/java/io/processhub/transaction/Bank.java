@@ -160,7 +160,8 @@ final class Bank extends DatabaseCluster {
 
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class })
-	@Import({ TransactionConfiguration.class, AccountProcess.OnMethod.class, AccountProcess.OnClass.class })
+	@Import({ TransactionConfiguration.class, AccountProcess.OnMethod.class, AccountProcess.OnClass.class,
+			AccountProcess.Atomic.class })
 	static class Application {
 
 	}

@@ -19,9 +19,9 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 /**
- * Decides whether a failed task rolls its transaction back. By default, Spring commits
- * after a checked exception. The task is retried in that case too, so its changes would
- * be applied once for each attempt.
+ * Decides whether a failed task or atomic handler rolls its transaction back. By default,
+ * Spring commits after a checked exception. A task is retried in that case too, so its
+ * changes would be applied once for each attempt.
  */
 final class TaskRollbackRules {
 

@@ -155,7 +155,8 @@ final class TransactionalMethodInterceptor {
 		}
 
 		private void onFailure(Throwable error) {
-			if (this.listeners.stream().anyMatch((listener) -> listener.isCurrentTask(this.origin))
+			if (this.listeners.stream()
+				.anyMatch((listener) -> listener.isCurrentTask(this.origin) || listener.isAtomicHandler(this.origin))
 					&& TaskRollbackRules.requiresRollback(this.invocation, error)) {
 				this.transaction.setRollbackOnly();
 			}

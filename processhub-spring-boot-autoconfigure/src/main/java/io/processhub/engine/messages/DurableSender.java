@@ -36,6 +36,7 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.WorkflowMessageStore;
 import io.processhub.supervisor.CallingProcesses;
 import io.processhub.supervisor.DurableDelivery.Content;
+import io.processhub.supervisor.HeldWrite;
 import io.processhub.supervisor.StoredSender;
 import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.time.HubScheduler;
@@ -208,8 +209,16 @@ public final class DurableSender {
 					"may not have been sent: its sender ended before the save of its last state was confirmed",
 					() -> callers.isCurrentProcess(process.id()), process.blockedOn());
 		}
-		CompletionStage<Boolean> written = this.writer.add(message, options.isReplacing(), callers.currentProcess());
-		return follow(message, this.replacements.withdrawAfter(written, replacement),
+		String sender = callers.currentProcess();
+		Supplier<CompletionStage<Boolean>> write = () -> this.replacements
+			.withdrawAfter(this.writer.add(message, options.isReplacing(), sender), replacement);
+		HeldWrite held = callers.holdIfAtomic(write);
+		if (held != null) {
+			return follow(message, held.written(),
+					"was not sent: its handler has failed, or the process store has not accepted it",
+					() -> callers.isCurrentProcess(held.processId()), held.blockedOn());
+		}
+		return follow(message, write.get(),
 				"was not sent: the process store rejected it or is unavailable. See the log for details", () -> false,
 				null);
 	}

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.CallTimeoutException;
 import io.processhub.HubNotRunningException;
 import io.processhub.HubPartitionedException;
+import io.processhub.IdempotencyKeyMismatchException;
 import io.processhub.MailboxFullException;
 import io.processhub.MessageHandlerException;
 import io.processhub.MessageSerializationException;
@@ -60,7 +61,10 @@ public enum FailureCode {
 	PARTITIONED(HubPartitionedException.class),
 
 	/** The hub is not running. */
-	NOT_RUNNING(HubNotRunningException.class);
+	NOT_RUNNING(HubNotRunningException.class),
+
+	/** The idempotency key belongs to a different call. */
+	KEY_MISMATCH(IdempotencyKeyMismatchException.class);
 
 	private static final FailureCode[] FAILURES = values();
 
@@ -179,6 +183,7 @@ public enum FailureCode {
 			case TIMEOUT -> new CallTimeoutException(hub, processId, text);
 			case PARTITIONED -> new HubPartitionedException(hub, processId, text);
 			case NOT_RUNNING -> new HubNotRunningException(hub, processId, text);
+			case KEY_MISMATCH -> new IdempotencyKeyMismatchException(hub, processId, text);
 		};
 	}
 

@@ -51,6 +51,11 @@ public final class Protocol {
 	public static final int DELETIONS = 10;
 
 	/**
+	 * The first protocol version in which calls can have idempotency keys.
+	 */
+	public static final int KEYED_CALLS = 10;
+
+	/**
 	 * The first protocol version in which nodes run the tasks of remote queues and
 	 * respect pauses.
 	 */

@@ -151,7 +151,7 @@ public final class CallTable {
 	 * @return the exception with which the call fails
 	 */
 	ProcessCallException read(PendingCall call, ProcessCallException known, byte[] thrown) {
-		List<Class<?>> declared = (call.message() instanceof MethodInvocation invocation)
+		List<Class<?>> declared = (call.original() instanceof MethodInvocation invocation)
 				? invocation.declaredExceptions() : List.of();
 		ProcessCallException failure = FailureCode.withCause(known, call.processId(), thrown,
 				this.payloads.codec().withExceptions(declared));

@@ -17,14 +17,17 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
+import io.processhub.ProcessUnavailableException;
 import io.processhub.client.DefaultProcessReference;
 import io.processhub.client.ProcessAddress;
 import io.processhub.engine.events.Observer;
+import io.processhub.engine.protocol.Protocol;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
 import io.processhub.propagation.Propagation;
 import io.processhub.registry.Registry;
+import io.processhub.supervisor.KeyedCall;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.StreamCall;
 import io.processhub.supervisor.definition.ProcessType;
@@ -139,9 +142,18 @@ public final class MessageSender {
 	public CompletableFuture<@Nullable Object> call(String id, int replica, @Nullable ProcessSpec creation,
 			Object message, @Nullable Class<?> replyType, Duration timeout) {
 
-		PendingCall call = new PendingCall(this.calls, this.router, id, replica, creation, message, context(),
+		Object content = (message instanceof KeyedCall keyed) ? keyed.message() : message;
+		if (content != message && this.router.protocol() < Protocol.KEYED_CALLS) {
+			return CompletableFuture.failedFuture(new ProcessUnavailableException(hub(), id,
+					"Process '%s' cannot be called with an idempotency key while hub '%s' has nodes of an older version of ProcessHub. Retry when all nodes have been upgraded"
+						.formatted(id, hub())));
+		}
+		PendingCall call = new PendingCall(this.calls, this.router, id, replica, creation, content, context(),
 				replyType, timeout, this.supervisor.callers().beginCall());
-		return route(this.copiesLocalCalls ? call.copying() : call.probed(), message);
+		if (message instanceof KeyedCall keyed) {
+			call.setIdempotencyKey(keyed.key());
+		}
+		return route(this.copiesLocalCalls ? call.copying() : call.probed(), content);
 	}
 
 	/**

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.ClassUtils;
 
 import io.processhub.MailboxFullException;
@@ -26,6 +27,7 @@ import io.processhub.engine.protocol.PayloadSerializer;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.memory.ObjectSize;
 import io.processhub.supervisor.CallOrigin;
+import io.processhub.supervisor.KeyedCall;
 import io.processhub.supervisor.PreparedReply;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.handler.MethodInvocation;
@@ -47,6 +49,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	private final int replica;
 
 	private final Object message;
+
+	private @Nullable String idempotencyKey;
 
 	private final @Nullable Class<?> replyType;
 
@@ -190,6 +194,10 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 		return this.message;
 	}
 
+	void setIdempotencyKey(String idempotencyKey) {
+		this.idempotencyKey = idempotencyKey;
+	}
+
 	PendingCall startingOnDemand(boolean demand) {
 		this.demand = demand;
 		return this;
@@ -234,7 +242,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	@Override
 	public Object message() {
 		if (!this.copying) {
-			return this.message;
+			return (this.idempotencyKey != null) ? new KeyedCall(this.idempotencyKey, this.message) : this.message;
 		}
 		return Objects
 			.requireNonNull(this.router.remoteSender().payloads().decode(this.processId, "message", payload()));
@@ -378,7 +386,12 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 		reserve(size() + MemoryBudget.withCopies(size()));
 		long retained = 0;
 		try {
-			byte[] bytes = this.router.remoteSender().payloads().encode(this.processId, "message", this.message);
+			PayloadSerializer payloads = this.router.remoteSender().payloads();
+			byte[] bytes = payloads.encode(this.processId, "message", this.message);
+			if (this.idempotencyKey != null) {
+				bytes = payloads.encode(this.processId, "message",
+						new KeyedCall.Serialized(this.idempotencyKey, bytes));
+			}
 			retained = (long) size() + bytes.length;
 			this.payload = bytes;
 			return bytes;

@@ -42,7 +42,9 @@ public record RoutedHandles(String hub, Supplier<MessageSender> sender) implemen
 	public @Nullable Object describe(Object value) {
 		if (value instanceof DefaultProcessReference reference) {
 			return describe(ProcessReference.class, reference.hub(),
-					(reference.sendOptions() == null) ? reference.target().address() : null, reference.mode());
+					(reference.sendOptions() == null && reference.idempotencyKey() == null)
+							? reference.target().address() : null,
+					reference.mode());
 		}
 		ProcessProxy proxy = ProcessProxy.of(value);
 		if (proxy == null) {
@@ -56,7 +58,8 @@ public record RoutedHandles(String hub, Supplier<MessageSender> sender) implemen
 
 	private List<@Nullable Object> describe(Class<?> type, String hub, @Nullable ProcessAddress address, Mode mode) {
 		if (address == null) {
-			throw new ValueRefusedException(type, "it sends durable messages from this node", PASS_THE_ID);
+			throw new ValueRefusedException(type,
+					"it has an idempotency key, or it sends durable messages from this node", PASS_THE_ID);
 		}
 		if (!hub.equals(this.hub)) {
 			throw new ValueRefusedException(type, "it belongs to the hub '%s', not to '%s'".formatted(hub, this.hub),
@@ -73,7 +76,7 @@ public record RoutedHandles(String hub, Supplier<MessageSender> sender) implemen
 				(ProcessSpec) parts.get(2), (Duration) parts.get(3));
 		RoutedTarget target = new RoutedTarget(this.sender.get(), address);
 		Mode mode = Mode.valueOf((String) parts.get(4));
-		return (parts.size() == REFERENCE_SIZE) ? new DefaultProcessReference(target, mode, null)
+		return (parts.size() == REFERENCE_SIZE) ? new DefaultProcessReference(target, mode, null, null)
 				: ProcessProxy.create((Class<?>) parts.get(REFERENCE_SIZE), target, mode);
 	}
 

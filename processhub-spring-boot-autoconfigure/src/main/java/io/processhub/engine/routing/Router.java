@@ -409,6 +409,10 @@ public final class Router {
 			.failed(this.context.now(), timeout ? Histogram.Failure.TIMEOUT : Histogram.Failure.REJECTION);
 	}
 
+	int protocol() {
+		return this.nodes.cluster().protocol();
+	}
+
 	void sendCall(PendingCall call, String member) {
 		byte[] message;
 		this.table.track(call);

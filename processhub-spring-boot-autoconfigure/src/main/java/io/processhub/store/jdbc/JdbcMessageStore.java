@@ -71,6 +71,8 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	private final IndexedAccess access;
 
+	private final CallReplyRows callReplies;
+
 	private final DueMessages due;
 
 	private final PausedTasks pauses;
@@ -107,6 +109,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 		this.markers = markers;
 		this.joined = joined;
 		this.queues = new MessageQueues(jdbc, table);
+		this.callReplies = new CallReplyRows(jdbc, transaction, table);
 		this.access = new IndexedAccess(transaction);
 		this.due = new DueMessages(jdbc, this.access, table);
 		this.pauses = new PausedTasks(jdbc, this.access, table);
@@ -368,6 +371,16 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	public Set<Long> cancelRequests(String hub, List<RequestCancellation> cancellations,
 			BiFunction<RequestCancellation, StoredMessage, Optional<NewMessage>> outcomes) {
 		return this.access.changeInIndexOrder(() -> this.requests.cancel(this.jdbc, hub, cancellations, outcomes));
+	}
+
+	@Override
+	public boolean supportsCallReplies() {
+		return true;
+	}
+
+	@Override
+	public Map<String, byte[]> findCallReplies(String hub, List<String> keys) {
+		return this.callReplies.find(hub, keys);
 	}
 
 	@Override

@@ -250,7 +250,7 @@ final class MessageRows {
 	}
 
 	static int phase(NewMessage message) {
-		if (CommitReceipt.isReceipt(message)) {
+		if (CommitReceipt.isReceipt(message) || message.isCallReply()) {
 			return HANDLED;
 		}
 		return (message.dueAt() != null) ? DELAYED : WAITING;

@@ -87,6 +87,7 @@ final class ExplicitCheckpoint {
 			this.gate.beginExplicitWrite(this.sequence);
 		}
 		this.written = snapshot;
+		this.instance.afterCheckpoint(snapshot);
 		this.persistence.write(snapshot).whenComplete((done, failure) -> {
 			if (failure != null) {
 				result.fail(failure);
@@ -144,6 +145,7 @@ final class ExplicitCheckpoint {
 
 	void onCommit() {
 		onPersisted();
+		this.instance.afterCheckpoint(Objects.requireNonNull(this.written));
 		if (!this.cell.stateWriter().isTransactionSufficient()) {
 			synchronized (this.cell) {
 				this.gate.requestWrite();
@@ -178,6 +180,7 @@ final class ExplicitCheckpoint {
 
 	private Snapshot capture(@Nullable RecordedReply reply) {
 		EncodedState state = DurablePersistence.captureVerified(this.instance);
+		this.instance.beforeCheckpoint();
 		ProjectedState projected = this.persistence.projected();
 		this.updatesProjection = projected != null && projected.needsUpdate(this.instance, state);
 		synchronized (this.cell) {

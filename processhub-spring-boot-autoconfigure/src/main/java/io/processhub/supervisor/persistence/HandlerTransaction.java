@@ -5,16 +5,12 @@
 
 package io.processhub.supervisor.persistence;
 
-import java.util.ArrayList;
-import java.util.List;
-
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
 import io.processhub.state.CallDeduplicationTable.RecordedReply;
 import io.processhub.state.EncodedState;
-import io.processhub.state.PendingMessage;
 import io.processhub.state.Projection;
 import io.processhub.state.Snapshot;
 import io.processhub.store.EntryLockedException;
@@ -39,10 +35,7 @@ final class HandlerTransaction {
 
 	private final InstanceHandle instance;
 
-	/**
-	 * The snapshot that is restored on a rollback.
-	 */
-	private volatile Snapshot before;
+	private volatile Savepoint before;
 
 	/**
 	 * The joined transaction on the process store, or {@code null} if none is open.
@@ -73,11 +66,6 @@ final class HandlerTransaction {
 	private @Nullable Snapshot afterRollback;
 
 	/**
-	 * The messages that were pending and not cancelled when the transaction began.
-	 */
-	private final List<PendingMessage> uncancelled;
-
-	/**
 	 * Whether {@link #joinAndWrite()} has met a lock. The rollback then leaves the state
 	 * as it is, for another attempt.
 	 */
@@ -97,11 +85,7 @@ final class HandlerTransaction {
 		this.commits = commits;
 		this.cell = persistence.cell;
 		this.instance = instance;
-		EncodedState state = instance.captureState();
-		synchronized (this.cell) {
-			this.before = Snapshot.of(state, this.cell.reminders()).withMessages(commits.pending());
-		}
-		this.uncancelled = this.before.messages().stream().filter((message) -> !message.isCancelled()).toList();
+		this.before = Savepoint.of(persistence, instance.captureState());
 	}
 
 	/**
@@ -280,13 +264,9 @@ final class HandlerTransaction {
 		// Wait for the writes in flight before reading 'before': a checkpoint outside
 		// this transaction updates that field when it completes
 		this.persistence.awaitWrites();
-		Snapshot target = this.before;
-		List<PendingMessage> undone = new ArrayList<>(this.commits.pending());
-		undone.removeAll(target.messages());
-		this.commits.settle(undone, false);
-		this.uncancelled.forEach((message) -> message.setCancelled(false));
+		Savepoint target = this.before;
+		target.restoreRemindersAndMessages();
 		synchronized (this.cell) {
-			this.cell.restoreReminders(target.reminders());
 			this.persistence.gate().requestFlush();
 		}
 		this.instance.revertTo(target.state());
@@ -303,7 +283,7 @@ final class HandlerTransaction {
 	 * so it restores this snapshot instead of the state at the start of the transaction.
 	 */
 	void onPersisted(Snapshot snapshot) {
-		this.before = snapshot;
+		this.before = new Savepoint(this.persistence, snapshot);
 	}
 
 	@Nullable EncodedState stateBefore() {

@@ -37,6 +37,19 @@ public interface InstanceHandle {
 	@Nullable Snapshot copyState();
 
 	/**
+	 * Called before a snapshot is taken for a checkpoint or a transaction.
+	 */
+	default void beforeCheckpoint() {
+	}
+
+	/**
+	 * Called with a snapshot that the current handler cannot undo, because its write has
+	 * begun or its transaction has committed.
+	 */
+	default void afterCheckpoint(Snapshot snapshot) {
+	}
+
+	/**
 	 * Undo the effects of the current handler: restore an earlier state, and drop the
 	 * messages that the handler has sent. If the state cannot be restored in the running
 	 * object, the instance is replaced once the earlier state has been persisted. Must

@@ -5,12 +5,14 @@
 
 package io.processhub.supervisor.persistence;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.state.CallDeduplicationTable;
 import io.processhub.state.EncodedState;
+import io.processhub.state.PendingMessage;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.state.Reminder;
 import io.processhub.state.Snapshot;
@@ -141,6 +143,13 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	 */
 	public @Nullable StoreCommits storeCommits() {
 		return null;
+	}
+
+	/**
+	 * Return the durable messages that wait for the next commit. Thread-safe.
+	 */
+	List<PendingMessage> pendingMessages() {
+		return List.of();
 	}
 
 	/**

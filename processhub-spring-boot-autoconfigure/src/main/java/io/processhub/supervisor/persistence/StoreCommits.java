@@ -58,9 +58,12 @@ public final class StoreCommits {
 
 	private final @Nullable ProjectedState projected;
 
+	private final ReplyLookup replies;
+
 	StoreCommits(WriteThroughPersistence persistence) {
 		this.persistence = persistence;
 		this.cell = persistence.cell;
+		this.replies = new ReplyLookup(this.cell, this);
 		Projection projection = this.cell.projection();
 		this.projected = (projection != null) ? new ProjectedState(persistence, this, projection) : null;
 	}
@@ -70,6 +73,10 @@ public final class StoreCommits {
 	 */
 	public @Nullable ProjectedState projected() {
 		return this.projected;
+	}
+
+	public ReplyLookup replies() {
+		return this.replies;
 	}
 
 	/**

@@ -90,12 +90,20 @@ final class WriteThroughPersistence extends DurablePersistence {
 	public void onStart(Snapshot snapshot) {
 		this.cell.restoreReminders(snapshot.reminders());
 		this.gate.begin(snapshot, this.stored);
+		StoreCommits current = this.commits;
+		if (current != null) {
+			current.replies().reset();
+		}
 	}
 
 	// Callbacks before and after the handling of a message
 
 	@Override
 	public boolean acceptsMessage(boolean durable) {
+		StoreCommits current = this.commits;
+		if (current != null && current.replies().isInFlight()) {
+			return false;
+		}
 		// Delay a durable message until the changes of the previous message are being
 		// flushed. A failure of the durable message would restart the instance and lose
 		// those changes
@@ -484,6 +492,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 		return (current != null) ? current.projected() : null;
 	}
 
+	@Override
 	List<PendingMessage> pendingMessages() {
 		StoreCommits current = this.commits;
 		return (current != null) ? current.pending() : List.of();

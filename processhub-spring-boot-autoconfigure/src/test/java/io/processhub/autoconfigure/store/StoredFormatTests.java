@@ -133,6 +133,17 @@ class StoredFormatTests {
 	}
 
 	@Test
+	void callWithAKeyGetsItsStoredReply() {
+		application("call-reply", SaverProcess.class).run((context) -> {
+			Saver saver = context.getBean(ProcessHubOperations.class)
+				.reference("saver-fay")
+				.withIdempotencyKey("statement")
+				.as(Saver.class);
+			assertThat(saver.entries()).isEqualTo(amounts("gift=1"));
+		});
+	}
+
+	@Test
 	void openRequestsAndKeyedTasksFinish() {
 		application("841127b0", StoredShop.class)
 			.withPropertyValues("processhub.cluster.deserialization.allowed-packages=" + getClass().getPackageName())

@@ -42,6 +42,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import io.processhub.CallTimeoutException;
 import io.processhub.HubNotRunningException;
 import io.processhub.HubPartitionedException;
+import io.processhub.IdempotencyKeyMismatchException;
 import io.processhub.MailboxFullException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
@@ -67,7 +68,7 @@ abstract class WebContract {
 
 	@ParameterizedTest
 	@CsvSource({ "/calls/nobody, 404", "/answers/nobody, 404", "/failures/partitioned, 503", "/failures/full, 503",
-			"/failures/unavailable, 503", "/failures/late, 504" })
+			"/failures/unavailable, 503", "/failures/late, 504", "/failures/key, 422" })
 	void failureOfAHubIsAProblemWithItsStatus(String path, int status) {
 		HttpResponse<String> response = exchange("GET", path, "*/*");
 		assertThat(response.statusCode()).isEqualTo(status);
@@ -193,6 +194,7 @@ abstract class WebContract {
 				case "full" -> new MailboxFullException("default", "a", "Full on node-1");
 				case "unavailable" -> new ProcessUnavailableException("default", "a", "Gone from node-1");
 				case "late" -> new CallTimeoutException("default", "a", "No answer from node-1");
+				case "key" -> new IdempotencyKeyMismatchException("default", "a", "Used on node-1");
 				case "wrapped" -> new OrderException(new ProcessUnavailableException("default", "a", "Gone"));
 				case "start" -> new ProcessStartException("default", "a", "A bug");
 				default -> new HandledException();

@@ -30,6 +30,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessInfo;
+import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.StateInfo;
@@ -243,6 +244,14 @@ class ParkingTests {
 			.withCauseInstanceOf(ProcessCallException.class)
 			.withRootCauseInstanceOf(IllegalArgumentException.class);
 		assertThat(hub.call("till-1", new Till.Insert(List.of()), Integer.class).join()).isEqualTo(100);
+	}
+
+	@Test
+	void tillAppliesARetriedCallOnce(@Autowired ProcessHubOperations hub) {
+		ProcessReference till = hub.reference("till-2").withIdempotencyKey("payment-17");
+		int first = till.call(new Till.Insert(List.of(50)), Integer.class).join();
+		int retried = till.call(new Till.Insert(List.of(50)), Integer.class).join();
+		assertThat(retried).isEqualTo(first).isEqualTo(50);
 	}
 
 	@Test

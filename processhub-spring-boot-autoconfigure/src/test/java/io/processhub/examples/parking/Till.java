@@ -8,7 +8,6 @@ package io.processhub.examples.parking;
 import java.util.List;
 
 import io.processhub.annotation.Durability;
-import io.processhub.annotation.ErrorPolicy;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
@@ -16,7 +15,7 @@ import io.processhub.annotation.ProcessState;
 /**
  * Returns to its last saved state after an exception.
  */
-@HubProcess(value = "till", onDemand = "till-*", durable = Durability.STORE, onError = ErrorPolicy.RESTART)
+@HubProcess(value = "till", onDemand = "till-*", durable = Durability.STORE, atomic = true)
 class Till {
 
 	@ProcessState

@@ -1,0 +1,112 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.messages;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import org.springframework.util.Assert;
+
+import io.processhub.cluster.PayloadCodec;
+import io.processhub.engine.support.HubContext;
+import io.processhub.supervisor.KeyedCall;
+import io.processhub.supervisor.ReplyEntry;
+import io.processhub.supervisor.handler.HandlerMethod;
+
+/**
+ * Gives access to the stored replies to calls with idempotency keys. The reads of all
+ * processes of this node share a few queries, so that they leave threads and connections
+ * for the saves.
+ */
+public final class CallReplies {
+
+	private static final int MAX_QUERIES = 2;
+
+	private static final int BATCH_SIZE = 128;
+
+	private final HubContext context;
+
+	private final MessageTable table;
+
+	private final PayloadCodec codec;
+
+	private final Queue<Read> waiting = new ArrayDeque<>();
+
+	private int queries;
+
+	public CallReplies(HubContext context, MessageTable table, PayloadCodec codec) {
+		this.context = context;
+		this.table = table;
+		this.codec = codec;
+	}
+
+	/**
+	 * Return the entry for the key of a call.
+	 * @throws IllegalStateException if the store cannot keep replies
+	 */
+	public ReplyEntry entry(String processId, String key, Object message, HandlerMethod method) {
+		Assert.state(this.table.supportsWorkflows() && this.table.workflows().supportsCallReplies(),
+				"The store must implement supportsCallReplies() and findCallReplies() of WorkflowMessageStore");
+		return new CallReplyEntry(this.context, this.table, this.codec, this::read, processId,
+				new KeyedCall(key, message), method);
+	}
+
+	private CompletionStage<Optional<byte[]>> read(String key) {
+		Read read = new Read(key, new CompletableFuture<>());
+		synchronized (this) {
+			this.waiting.add(read);
+		}
+		queryNext();
+		return read.result();
+	}
+
+	private void queryNext() {
+		List<Read> batch = new ArrayList<>();
+		synchronized (this) {
+			if (this.queries == MAX_QUERIES || this.waiting.isEmpty()) {
+				return;
+			}
+			this.queries++;
+			while (batch.size() < BATCH_SIZE && !this.waiting.isEmpty()) {
+				batch.add(this.waiting.remove());
+			}
+		}
+		query(batch.stream().map(Read::key).distinct().toList()).whenComplete((bodies, failure) -> {
+			synchronized (this) {
+				this.queries--;
+			}
+			queryNext();
+			for (Read read : batch) {
+				if (failure != null) {
+					read.result().completeExceptionally(failure);
+				}
+				else {
+					read.result().complete(Optional.ofNullable(bodies.get(read.key())));
+				}
+			}
+		});
+	}
+
+	private CompletionStage<Map<String, byte[]>> query(List<String> keys) {
+		try {
+			return this.table.query((store, hub) -> this.table.workflows().findCallReplies(hub, keys));
+		}
+		catch (RuntimeException ex) {
+			return CompletableFuture.failedStage(ex);
+		}
+	}
+
+	private record Read(String key, CompletableFuture<Optional<byte[]>> result) {
+
+	}
+
+}
