@@ -21,7 +21,7 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 
 /**
- * Warns at startup about strategy options that disable what a process class relies on.
+ * Warns at startup about strategy options that disable a feature of a process class.
  */
 final class StrategyWarnings {
 

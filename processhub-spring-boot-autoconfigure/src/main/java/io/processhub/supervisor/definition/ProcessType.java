@@ -81,7 +81,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	}
 
 	/**
-	 * Return whether this registration only serves what is already stored under its name.
+	 * Return whether this registration only serves the existing data under its name.
 	 */
 	public boolean isAlias() {
 		TaskType task = TaskType.of(this);

@@ -35,6 +35,7 @@ import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.TypeNames;
 import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ManualTime;
 
@@ -92,6 +93,8 @@ class ProcessExpiryTests {
 		});
 		ProcessType type = mock();
 		given(type.name()).willReturn("p");
+		given(type.currentName()).willReturn("p");
+		given(type.names()).willReturn(TypeNames.of("p", List.of()));
 		given(type.onDemand()).willReturn(new OnDemand("p-*", Duration.ofSeconds(1), Duration.ofMinutes(5)));
 		Projection projection = new Projection(mock(), (transaction) -> {
 			Assert.state(this.attempts > this.failingAttempts, "Lock timeout");
