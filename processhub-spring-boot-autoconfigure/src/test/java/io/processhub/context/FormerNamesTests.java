@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.mockito.AdditionalAnswers;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -31,6 +32,7 @@ import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.WorkflowProcessStore;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ProcessHubTestAutoConfiguration;
@@ -38,13 +40,16 @@ import io.processhub.value.StoredNames;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for the conflicts of {@link FormerNames}, and for data under several names.
  */
 class FormerNamesTests {
 
-	private final InMemoryProcessStore store = new InMemoryProcessStore();
+	// With a plain InMemoryProcessStore, the test kit repeats its ids after a restart
+	private final WorkflowProcessStore store = mock(WorkflowProcessStore.class,
+			AdditionalAnswers.delegatesTo(new InMemoryProcessStore()));
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class,
@@ -81,8 +86,8 @@ class FormerNamesTests {
 		});
 		this.runner.withUserConfiguration(RenamedCart.class, RenamedMailer.class).run((context) -> {
 			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
-			assertThat(hub.ensure("carts", carts).join().hasChanged()).isFalse();
-			assertThat(hub.storedState("a").join()).contains("{\"count\":1}");
+			assertThat(hub.ensure("carts", carts).join().unchanged()).containsExactly("a");
+			assertThat(hub.call("a", 1, Integer.class).join()).isEqualTo(2);
 			hub.submit("second").join();
 			assertThat(hub.tasks("mail").isPaused().join()).isTrue();
 			hub.tasks("mail").resume().join();
