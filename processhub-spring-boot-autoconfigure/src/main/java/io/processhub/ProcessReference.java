@@ -87,6 +87,32 @@ public interface ProcessReference {
 	void send(Object message);
 
 	/**
+	 * Wait for the committed {@linkplain io.processhub.process.ProcessContext#complete
+	 * result} of the process. Waiting occupies no thread, neither activates nor creates
+	 * the process, and continues when the process moves or fails over. Cancelling the
+	 * future ends only the wait.
+	 * <p>
+	 * The future fails with:
+	 * <ul>
+	 * <li>a {@link ProcessCallException} if the process has completed exceptionally</li>
+	 * <li>a {@link CallTimeoutException} if the process has no result at the timeout</li>
+	 * <li>a {@link ProcessNotFoundException} if the process is deleted or does not exist.
+	 * A process that a message can create is awaited until the timeout</li>
+	 * <li>a {@link MessageSerializationException} if the result is of another type</li>
+	 * <li>a {@link MailboxFullException} if 100,000 callers are already waiting on this
+	 * node</li>
+	 * </ul>
+	 * @param <R> the type of the result
+	 * @param type the class of the result, or one of its supertypes
+	 * @param timeout the maximum time to wait, or zero to look the result up once
+	 * @return the result
+	 * @throws IllegalStateException if the process does not have {@code durable = STORE}
+	 */
+	default <R> CompletableFuture<R> result(Class<R> type, Duration timeout) {
+		throw DefaultMethods.notImplemented(this, "result");
+	}
+
+	/**
 	 * Return a {@linkplain MessagingOperations#client(Class, String) client} that calls
 	 * the process through the given interface. The client uses the options of this
 	 * reference, such as its timeout.

@@ -17,6 +17,7 @@ import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
 import io.processhub.SendOptions;
 import io.processhub.client.ProcessProxy.Mode;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * The library's implementation of {@link ProcessReference}. Two references are equal if
@@ -115,6 +116,18 @@ public record DefaultProcessReference(ReferenceTarget target, Mode mode, @Nullab
 		else {
 			withKey(this.target).send(message);
 		}
+	}
+
+	@Override
+	@SuppressWarnings("unchecked")
+	public <R> CompletableFuture<R> result(Class<R> type, Duration timeout) {
+		Assert.notNull(type, "'type' must not be null");
+		Assert.notNull(timeout, "'timeout' must not be null");
+		Assert.isTrue(!timeout.isNegative(), "'timeout' must not be negative");
+		ProcessType process = this.target.type();
+		Assert.state(process == null || process.isStored(),
+				() -> conflict(this.target, "cannot wait for a result, which only a process with durable = STORE has"));
+		return (CompletableFuture<R>) (CompletableFuture<?>) this.target.result(type, timeout);
 	}
 
 	@Override

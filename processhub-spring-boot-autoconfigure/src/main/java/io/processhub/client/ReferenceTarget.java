@@ -5,6 +5,7 @@
 
 package io.processhub.client;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
@@ -40,5 +41,7 @@ public interface ReferenceTarget extends ProcessProxy.Target {
 	 * the caller has returned, so the future completes immediately
 	 */
 	CompletableFuture<Void> sendDurable(@Nullable Class<?> type, Object message, SendOptions options);
+
+	CompletableFuture<@Nullable Object> result(Class<?> type, Duration timeout);
 
 }

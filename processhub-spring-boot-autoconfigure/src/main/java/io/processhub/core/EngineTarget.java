@@ -5,6 +5,7 @@
 
 package io.processhub.core;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
@@ -75,6 +76,11 @@ record EngineTarget(HubEngine engine, ProcessAddress address) implements Referen
 	@Override
 	public CompletableFuture<Void> sendDurable(@Nullable Class<?> type, Object message, SendOptions options) {
 		return this.engine.send(id(), type, message, options);
+	}
+
+	@Override
+	public CompletableFuture<@Nullable Object> result(Class<?> type, Duration timeout) {
+		return this.engine.result(id(), this.address.creation(), type, timeout);
 	}
 
 }

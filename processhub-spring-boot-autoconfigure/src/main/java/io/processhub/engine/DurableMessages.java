@@ -22,6 +22,7 @@ import io.processhub.engine.messages.MessageResults;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.messages.MessageWriter;
 import io.processhub.engine.messages.ProcessEraser;
+import io.processhub.engine.messages.ProcessResults;
 import io.processhub.engine.messages.RequestSender;
 import io.processhub.engine.messages.WorkflowMessages;
 import io.processhub.engine.tasks.TaskDispatcher;
@@ -42,9 +43,9 @@ import io.processhub.engine.view.Cluster;
  */
 record DurableMessages(MessageTable table, CallReplies callReplies, WorkflowMessages workflows, DurableSender sender,
 		MessageWriter writer, MessageReader reader, MessageResults results, MessagePoller poller,
-		MessageBacklog backlog, MessageGroups groups, MessageNotifier notifier, RequestSender requests,
-		TaskDispatcher tasks, UnhandledMessageCheck check, ProcessEraser eraser, AbsentRecipients absent,
-		MessageDeletions deletions, LostRuns lostRuns) {
+		MessageBacklog backlog, ProcessResults processResults, MessageGroups groups, MessageNotifier notifier,
+		RequestSender requests, TaskDispatcher tasks, UnhandledMessageCheck check, ProcessEraser eraser,
+		AbsentRecipients absent, MessageDeletions deletions, LostRuns lostRuns) {
 
 	void start() {
 		this.tasks.start();
@@ -56,6 +57,7 @@ record DurableMessages(MessageTable table, CallReplies callReplies, WorkflowMess
 	void clusterChanged(Cluster before, Cluster after) {
 		this.lostRuns.clusterChanged(before, after);
 		this.tasks.clusterChanged(before, after);
+		this.processResults.announcer().clusterChanged(before, after);
 	}
 
 	/**
@@ -79,6 +81,7 @@ record DurableMessages(MessageTable table, CallReplies callReplies, WorkflowMess
 	void close() {
 		this.table.close();
 		this.writer.close();
+		this.processResults.waiters().close();
 	}
 
 }

@@ -24,8 +24,12 @@ import io.processhub.engine.messages.MessageReplacements;
 import io.processhub.engine.messages.MessageResults;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.messages.MessageWriter;
+import io.processhub.engine.messages.ParkedRequests;
 import io.processhub.engine.messages.ProcessEraser;
+import io.processhub.engine.messages.ProcessResults;
 import io.processhub.engine.messages.RequestSender;
+import io.processhub.engine.messages.ResultAnnouncer;
+import io.processhub.engine.messages.ResultWaiters;
 import io.processhub.engine.messages.WorkflowMessages;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.routing.ProcessCreator;
@@ -64,14 +68,19 @@ final class DurableParts {
 		AbsentRecipients absent = new AbsentRecipients(context, messages, requests, hub.sleeping, hub.commands, reader);
 		ProcessCreator creator = new BatchingProcessCreator(context, readiness, specs, hub.commands::startForMessages,
 				hub.sleeping);
+		ResultWaiters waiters = new ResultWaiters(context, hub.calls, hub.registry, specs, requests, table);
+		ParkedRequests parked = new ParkedRequests(context, store.store(), messages);
 		MessageNotifier notifier = new MessageNotifier(context, hub.registry, hub.nodes, hub.requests, readiness,
-				creator, reader, absent, messages, new CommitReads(hub.supervisor, reader));
+				creator, reader, absent, parked, messages, new CommitReads(hub.supervisor, reader));
 		DurableSender sender = new DurableSender(hub.calls, table, writer, notifier,
 				new MessageReplacements(messages, tasks::currentMessageId), specs, observer, ports.propagation(),
 				ports.scheduler(), hub.settings.callTimeout());
 		return new DurableMessages(table, new CallReplies(context, table, ports.codec()), messages, sender, writer,
 				reader, results, new MessagePoller(context, hub.nodes, readiness, table, notifier),
-				new MessageBacklog(messages, notifier), new MessageGroups(context, table, notifier), notifier,
+				new MessageBacklog(messages, notifier),
+				new ProcessResults(context, messages, waiters,
+						new ResultAnnouncer(context, hub.nodes, hub.requests, waiters), parked),
+				new MessageGroups(context, table, notifier), notifier,
 				new RequestSender(context, sender, messages, notifier), tasks,
 				new UnhandledMessageCheck(context, hub.registry, messages),
 				new ProcessEraser(messages, writer, hub.commands, specs), absent, deletions, lostRuns);

@@ -417,6 +417,11 @@ public final class HubEngine {
 		return hubWithQuorum().messages().sender().send(id, type, message, options);
 	}
 
+	public CompletableFuture<@Nullable Object> result(String id, @Nullable ProcessSpec creation, Class<?> type,
+			Duration timeout) {
+		return hub().result(id, creation, type, timeout);
+	}
+
 	public CompletableFuture<Void> submit(Object task, SendOptions options) {
 		return hubWithQuorum().messages().requests().submit(task, options);
 	}

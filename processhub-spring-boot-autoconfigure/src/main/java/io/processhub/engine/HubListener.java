@@ -6,9 +6,12 @@
 package io.processhub.engine;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -17,6 +20,7 @@ import io.processhub.MessageHandlerException;
 import io.processhub.MessageSerializationException;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.routing.RoutedMessage;
+import io.processhub.engine.rows.RemovalListener;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.observation.MethodFigures;
@@ -26,6 +30,7 @@ import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.CommitFaults;
 import io.processhub.supervisor.Envelope;
 import io.processhub.supervisor.ReplyEntry;
+import io.processhub.supervisor.ResultSlot;
 import io.processhub.supervisor.StoredSender;
 import io.processhub.supervisor.StreamCall;
 import io.processhub.supervisor.StreamSource;
@@ -38,7 +43,7 @@ import io.processhub.supervisor.persistence.StateWriter;
  * Forwards the events of the supervisor, the registry and the cluster to the components
  * of the hub that handle them.
  */
-final class HubListener implements SupervisorListener, Registry.Listener, Nodes.Listener {
+final class HubListener implements SupervisorListener, Registry.Listener, Nodes.Listener, RemovalListener {
 
 	private final HubParts hub;
 
@@ -161,6 +166,31 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	@Override
 	public void cancelRequest(StoredSender requester, String name) {
 		this.hub.messages().requests().cancel(requester, name);
+	}
+
+	@Override
+	public boolean complete(ResultSlot slot, @Nullable Object value, @Nullable Throwable error) {
+		return this.hub.messages().processResults().complete(slot, value, error);
+	}
+
+	@Override
+	public void resultRestored(String id) {
+		if (this.hub.durable != null) {
+			this.hub.durable.processResults().announcer().announce(List.of(id));
+		}
+	}
+
+	@Override
+	public CompletionStage<?> beforeRemoval(Collection<String> ids) {
+		return (this.hub.durable != null) ? this.hub.durable.processResults().announcer().whenAnnounced(ids)
+				: CompletableFuture.completedStage(null);
+	}
+
+	@Override
+	public void afterRemoval(Collection<String> ids) {
+		if (this.hub.durable != null && !ids.isEmpty()) {
+			this.hub.durable.processResults().onRemoved(ids);
+		}
 	}
 
 	@Override

@@ -393,7 +393,7 @@ final class HubParts {
 		this.store = (store != null) ? new StoreAccess(this.context, store.store(), store.executor())
 				: new StoreAccess(this.context, null, ports.workers());
 		ProjectedRows projected = new ProjectedRows(this.context, (store != null) ? store.store() : null,
-				ports.continuations());
+				ports.continuations(), listener);
 		this.reprojections = () -> new Reprojection(this.context, readiness, projected, codec);
 		StoreRequests requests = new StoreRequests(this.context, this.store, types.values(), projected);
 		this.sleeping = new PassivatedProcesses(this.context, types, requests);
@@ -422,7 +422,7 @@ final class HubParts {
 				this::create, ports.memory());
 		this.sender = new MessageSender(this.calls, this.registry, this.supervisor, this.router, this.remoteSender,
 				observer, ports.propagation(), settings.callTimeout(), verifier != null, this::subscribe,
-				this::sendDurable);
+				this::sendDurable, this::result);
 		StreamTransport line = new StreamTransport(this.context, payloads, ports.membership(), ports.messaging(),
 				this::dispatchStreamFrame);
 		this.outlets = new Outlets(line, ports.workers(), ports.monitor(), ports.memory());
@@ -643,6 +643,11 @@ final class HubParts {
 			throw this.context.noQuorumException(id);
 		}
 		return messages().sender().send(id, type, message, options);
+	}
+
+	CompletableFuture<@Nullable Object> result(String id, @Nullable ProcessSpec creation, Class<?> type,
+			Duration timeout) {
+		return messages().processResults().waiters().await(id, creation != null, type, timeout);
 	}
 
 	private ProcessReference reference(String processId) {

@@ -216,6 +216,7 @@ final class MessageDispatcher implements MessageReceiver {
 				}
 				this.hub.requests.reply(member, frame.correlation(), emptyBody(null));
 			}
+			case RESULTS -> reply(member, frame, resultsAnnounced(frame).thenApply(MessageDispatcher::emptyBody));
 			case GRANT, ATTEMPTS_CHANGED, PAUSES_CHANGED -> controlTasks(member, frame);
 			case REGISTER_COMMANDS ->
 				this.hub.requests.reply(member, frame.correlation(), this.hub.replicated.executeCommands(frame.body()));
@@ -231,6 +232,14 @@ final class MessageDispatcher implements MessageReceiver {
 			case WAITS -> this.hub.waitProbes.arrived(frame.body());
 			default -> throw new WireException("Message " + frame.kind() + " came on the wrong lane");
 		}
+	}
+
+	private CompletionStage<?> resultsAnnounced(Frame frame) {
+		return (this.hub.durable != null)
+				? this.hub.durable.processResults()
+					.announcer()
+					.onAnnouncement(frame.body().readAll(WireReader::readString))
+				: CompletableFuture.completedStage(null);
 	}
 
 	private void controlTasks(String member, Frame frame) {

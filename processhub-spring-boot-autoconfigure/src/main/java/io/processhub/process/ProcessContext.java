@@ -362,6 +362,37 @@ public interface ProcessContext {
 	}
 
 	/**
+	 * Set the result of this process, unless it already has one. The result is committed
+	 * together with the state, and stays until the process is deleted or expires. Callers
+	 * obtain it with {@link ProcessReference#result}, and it is the reply to all requests
+	 * that wait until this process is complete. The process continues to handle messages.
+	 * @param value a record or another value of a class that is not generic, or
+	 * {@code null}
+	 * @return whether this call has set the result
+	 * @throws IllegalStateException unless called on the thread of a handler that may
+	 * change the state of a process with {@code durable = STORE}
+	 * @throws io.processhub.MessageSerializationException if the value cannot be stored
+	 * as JSON of at most 1 MB
+	 */
+	default boolean complete(@Nullable Object value) {
+		throw new UnsupportedOperationException("complete() is not implemented by " + getClass().getName());
+	}
+
+	/**
+	 * Set the {@linkplain #complete result} of this process to a failure, unless it
+	 * already has a result. Only the class names and the message of the exception are
+	 * stored. The current handler does not fail, and its changes are committed.
+	 * @param exception the reason for the failure
+	 * @return whether this call has set the result
+	 * @throws IllegalStateException unless called on the thread of a handler that may
+	 * change the state of a process with {@code durable = STORE}
+	 */
+	default boolean completeExceptionally(Throwable exception) {
+		throw new UnsupportedOperationException(
+				"completeExceptionally() is not implemented by " + getClass().getName());
+	}
+
+	/**
 	 * Return the last item that a subscriber received before its stream was interrupted.
 	 * After a move, a crash or a failover, a streaming method is invoked again for each
 	 * subscriber, and can resume after this item. The item is available only while that

@@ -70,6 +70,15 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
+	 * Create a reminder that never fires, and only carries the given fields in its
+	 * context.
+	 */
+	static Reminder ofFields(Map<String, String> fields) {
+		return new Reminder(NEVER, 0, null, null, -1, String.class.getName(), new byte[] { '"', '"' })
+			.withContext(new TreeMap<>(fields));
+	}
+
+	/**
 	 * Create a reminder from a schedule.
 	 * @throws IllegalArgumentException if the cron expression is not valid, or has no
 	 * next time

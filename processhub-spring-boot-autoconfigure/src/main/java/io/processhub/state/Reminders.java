@@ -48,10 +48,12 @@ public record Reminders(Map<String, Reminder> byName) {
 
 	/**
 	 * Return whether every reminder stands for a listed request that meets a condition.
+	 * The result and the requests that wait for it are ignored.
 	 */
 	public boolean hasOnlyRequests(Predicate<OpenRequest> condition) {
 		List<OpenRequest> listed = OpenRequest.listed(this);
-		return listed.size() == this.byName.size() && listed.stream().allMatch(condition);
+		long ignored = this.byName.keySet().stream().filter(ProcessResult::isReminderName).count();
+		return listed.size() + ignored == this.byName.size() && listed.stream().allMatch(condition);
 	}
 
 	boolean hasNumberedRequests() {

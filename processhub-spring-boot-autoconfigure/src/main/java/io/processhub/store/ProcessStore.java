@@ -216,6 +216,24 @@ public interface ProcessStore {
 	}
 
 	/**
+	 * Read the committed {@linkplain #state state} of several processes. The default
+	 * implementation reads one process after the other.
+	 * @param hub the hub id
+	 * @param ids a small number of distinct process ids
+	 * @return the state of each process that the store {@linkplain #contains contains}
+	 */
+	default Map<String, StoredState> states(String hub, List<String> ids) {
+		Map<String, StoredState> states = new HashMap<>();
+		for (String id : ids) {
+			StoredState state = state(hub, id);
+			if (state.state() != null || state.calls() != null || contains(hub, id)) {
+				states.put(id, state);
+			}
+		}
+		return states;
+	}
+
+	/**
 	 * Return the store for durable messages. This method does not block.
 	 * @return the message store
 	 * @throws UnsupportedOperationException if this store does not support durable

@@ -14,6 +14,7 @@ import org.springframework.util.Assert;
 import io.processhub.directory.StoredSpec;
 import io.processhub.observation.ProcessMonitor;
 import io.processhub.process.ProcessStart;
+import io.processhub.state.ProcessResult;
 import io.processhub.state.Projection;
 import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
@@ -203,6 +204,9 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 		Instance created = new Instance(asCell(), spec(), this.descriptor.epoch(), replica().role(), cause);
 		this.instance = created;
 		this.persistence.onStart(state);
+		if (ProcessResult.of(state.reminders()) != null) {
+			this.context.listener.resultRestored(this.id);
+		}
 		return created;
 	}
 

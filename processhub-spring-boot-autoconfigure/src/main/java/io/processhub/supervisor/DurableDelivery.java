@@ -30,7 +30,7 @@ public final class DurableDelivery implements Envelope {
 	 * superseded instance does not know the requests of its successor, and must not
 	 * discard their outcomes.
 	 */
-	private static final HandledMessage OWNERSHIP_CHECK = new HandledMessage(-1, null);
+	static final HandledMessage OWNERSHIP_CHECK = new HandledMessage(-1, null);
 
 	private final CompletableFuture<Result> result = new CompletableFuture<>();
 
@@ -156,7 +156,7 @@ public final class DurableDelivery implements Envelope {
 		this.pending = (this.commits != null)
 				? this.commits.include(this.unclaimed ? OWNERSHIP_CHECK : this.stored.removal()) : null;
 		if (this.commits != null && this.stored.isRequest()) {
-			this.outcome = new PendingOutcome(this.stored, this.commits);
+			this.outcome = new PendingOutcome(cell, this.stored, this.commits);
 		}
 		if (correlation != null && this.request != null) {
 			updateRequest(cell, correlation.last() ? null : this.request.withFailureReported());
@@ -232,6 +232,9 @@ public final class DurableDelivery implements Envelope {
 
 	@Override
 	public Object message() {
+		if (this.stored.awaitsResult()) {
+			this.recipient.checkCanComplete();
+		}
 		return this.stored.payload();
 	}
 

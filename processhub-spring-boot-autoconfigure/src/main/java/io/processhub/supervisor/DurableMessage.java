@@ -10,6 +10,8 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.state.ProcessResult;
+import io.processhub.state.WaitingRequest;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.NewMessage;
 import io.processhub.supervisor.handler.HandlerMethod;
@@ -65,6 +67,19 @@ public interface DurableMessage {
 	NewMessage committedFailure(Throwable error);
 
 	/**
+	 * Return whether this message is a request whose reply is the result of its
+	 * recipient.
+	 */
+	boolean awaitsResult();
+
+	NewMessage replyWith(ProcessResult result);
+
+	/**
+	 * Return the replacement for this request while its recipient has no result.
+	 */
+	Parked park();
+
+	/**
 	 * Return the delayed messages that end this request if a checkpoint removes it and no
 	 * reply follows.
 	 */
@@ -86,6 +101,15 @@ public interface DurableMessage {
 	 * another kind of message.
 	 */
 	@Nullable Correlation correlation();
+
+	/**
+	 * The two traces of a request that waits for the result of its recipient.
+	 *
+	 * @param request the entry for the snapshot of the recipient
+	 * @param row the message that ends the request if the recipient is deleted
+	 */
+	record Parked(WaitingRequest request, NewMessage row) {
+	}
 
 	/**
 	 * Links an outcome to its request.

@@ -627,6 +627,17 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	@Override
+	public boolean complete(@Nullable Object value) {
+		return this.cell.context.listener.complete(StoredSender.forResult(this), value, null);
+	}
+
+	@Override
+	public boolean completeExceptionally(Throwable exception) {
+		Assert.notNull(exception, "'exception' must not be null");
+		return this.cell.context.listener.complete(StoredSender.forResult(this), null, exception);
+	}
+
+	@Override
 	public <T> Optional<T> lastItem(Class<T> type) {
 		Assert.notNull(type, "'type' must not be null");
 		Envelope current = current();

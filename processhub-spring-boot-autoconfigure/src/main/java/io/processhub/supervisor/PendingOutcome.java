@@ -10,6 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.state.PendingMessage;
+import io.processhub.state.ProcessResult;
+import io.processhub.state.WaitingRequest;
 import io.processhub.store.NewMessage;
 import io.processhub.supervisor.persistence.StoreCommits;
 
@@ -33,7 +35,12 @@ final class PendingOutcome {
 
 	private @Nullable PendingMessage pending;
 
-	PendingOutcome(DurableMessage request, StoreCommits commits) {
+	private final ResultSlot slot;
+
+	private @Nullable WaitingRequest waiting;
+
+	PendingOutcome(Cell cell, DurableMessage request, StoreCommits commits) {
+		this.slot = new ResultSlot(cell, commits);
 		this.request = request;
 		this.commits = commits;
 		this.snapshotsBefore = commits.snapshots();
@@ -51,7 +58,30 @@ final class PendingOutcome {
 		if (this.commits.snapshots() != this.snapshotsBefore) {
 			this.request.onCheckpoint();
 		}
-		NewMessage outcome = (error != null) ? this.request.committedFailure(error) : this.request.reply(value);
+		if (error != null) {
+			replaceWith(this.request.committedFailure(error));
+		}
+		else if (this.request.awaitsResult()) {
+			awaitResult();
+		}
+		else {
+			replaceWith(this.request.reply(value));
+		}
+	}
+
+	private void awaitResult() {
+		ProcessResult result = this.slot.result();
+		if (result != null) {
+			replaceWith(this.request.replyWith(result));
+			return;
+		}
+		DurableMessage.Parked parked = this.request.park();
+		replaceWith(parked.row());
+		this.slot.add(parked.request());
+		this.waiting = parked.request();
+	}
+
+	private void replaceWith(NewMessage outcome) {
 		discard();
 		this.pending = this.commits.include(outcome);
 		this.pending.committed().thenAccept((committed) -> {
@@ -65,6 +95,10 @@ final class PendingOutcome {
 		this.fallbacks.forEach(this.commits::exclude);
 		if (this.pending != null) {
 			this.commits.exclude(this.pending);
+			if (this.waiting != null && !this.pending.committed().getNow(false)) {
+				this.slot.remove(this.waiting);
+				this.waiting = null;
+			}
 		}
 	}
 

@@ -7,6 +7,7 @@ package io.processhub.supervisor;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.MessageHandlerException;
 import io.processhub.logging.SafeLog;
 import io.processhub.supervisor.definition.ProcessType;
 
@@ -73,6 +74,14 @@ public final class Recipient {
 
 	boolean is(Instance other) {
 		return other == this.instance && this.cell.epoch() == this.epoch;
+	}
+
+	void checkCanComplete() {
+		if (this.cell.persistence().storeCommits() == null || this.instance.isRunnable()) {
+			throw new MessageHandlerException(this.cell.context.hub, this.cell.id, this.cell.context.describe(
+					this.cell.id,
+					"a request with untilComplete() waits for its result, so the process must be durable = STORE and must not be a HubRunnable"));
+		}
 	}
 
 	void warn(String what, Throwable cause) {

@@ -52,16 +52,28 @@ public final class StoredSender {
 	 * @throws IllegalStateException if the instance cannot make a request on this thread
 	 */
 	static StoredSender forRequest(Instance instance) {
+		return inHandler(instance, "a request", "made");
+	}
+
+	/**
+	 * Return the slot in which an instance can set its result.
+	 * @throws IllegalStateException if the instance cannot do so on this thread
+	 */
+	static ResultSlot forResult(Instance instance) {
+		return new ResultSlot(instance.cell(), inHandler(instance, "a result", "set").commits);
+	}
+
+	private static StoredSender inHandler(Instance instance, String subject, String participle) {
 		Cell cell = instance.cell();
 		Turn turn = cell.context.waits.currentTurn();
 		StoredSender sender = of(cell);
-		Assert.state(cell.persistence().storeCommits() != null && !instance.isRunnable(), () -> cell.context.describe(
-				cell.id,
-				"a request is committed with the state, so the process must be durable = STORE and must not be a HubRunnable"));
+		Assert.state(cell.persistence().storeCommits() != null && !instance.isRunnable(), () -> cell.context
+			.describe(cell.id, subject
+					+ " is committed with the state, so the process must be durable = STORE and must not be a HubRunnable"));
 		if (sender == null || sender.instance != instance || turn == null || turn.cell() != cell
 				|| turn.current() == null || turn.isHandlerReadOnly()) {
-			throw new IllegalStateException(cell.context.describe(cell.id,
-					"a request must be made on the thread of a handler that is not readOnly; from other code, send the process a message first"));
+			throw new IllegalStateException(cell.context.describe(cell.id, subject + " must be " + participle
+					+ " on the thread of a handler that is not readOnly; from other code, send the process a message first"));
 		}
 		return sender;
 	}

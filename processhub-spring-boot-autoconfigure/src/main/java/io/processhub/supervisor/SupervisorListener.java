@@ -96,6 +96,21 @@ public interface SupervisorListener {
 		throw new UnsupportedOperationException("This supervisor has no durable messages");
 	}
 
+	/**
+	 * Set the result of a process to a value or an exception, unless it is already set.
+	 * @return whether this call has set the result
+	 */
+	default boolean complete(ResultSlot slot, @Nullable Object value, @Nullable Throwable error) {
+		throw new UnsupportedOperationException("This supervisor has no results");
+	}
+
+	/**
+	 * Called under the monitor of the cell when an instance starts with a result. The
+	 * previous instance may have ended before it learned of the commit.
+	 */
+	default void resultRestored(String id) {
+	}
+
 	default CommitFaults faults() {
 		return CommitFaults.NONE;
 	}

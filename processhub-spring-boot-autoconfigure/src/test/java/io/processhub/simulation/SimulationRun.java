@@ -181,6 +181,7 @@ final class SimulationRun {
 		throwViolation();
 		this.quietCheck.check();
 		this.cluster.workflows().outcomes().check();
+		this.cluster.workflows().children().check();
 		this.workload.readAll();
 		throwViolation();
 	}

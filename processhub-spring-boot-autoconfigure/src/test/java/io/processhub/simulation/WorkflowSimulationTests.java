@@ -101,6 +101,11 @@ class WorkflowSimulationTests {
 	}
 
 	@Test
+	void invariantsHoldWithChildWorkflows() {
+		assertInvariants("child workflows", new ChildWorkflowsPlan());
+	}
+
+	@Test
 	void invariantsHoldWithOutageCopies() {
 		assertInvariants("workflows with outage copies", WorkflowsPlan.withOutageCopies());
 	}

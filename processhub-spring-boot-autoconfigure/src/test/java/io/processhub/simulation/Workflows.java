@@ -59,6 +59,8 @@ final class Workflows {
 
 	private final HungTasks hung;
 
+	private final ChildWorkflows children;
+
 	private final Map<String, Integer> orders = new HashMap<>();
 
 	private int numbers;
@@ -70,11 +72,12 @@ final class Workflows {
 		this.outcomes = new OutcomeCheck(cluster);
 		this.limits = new TaskLimitCheck(cluster);
 		this.hung = new HungTasks(cluster);
+		this.children = new ChildWorkflows(cluster);
 	}
 
 	static boolean isOwn(String id) {
 		return id.startsWith(Requester.TYPE) || id.startsWith(Responder.TYPE) || id.startsWith(TaskType.PREFIX)
-				|| id.startsWith(KeyedCalls.TYPE);
+				|| id.startsWith(KeyedCalls.TYPE) || id.startsWith(ChildWorkflows.TYPE);
 	}
 
 	KeyedCalls keyedCalls() {
@@ -83,6 +86,10 @@ final class Workflows {
 
 	OutcomeCheck outcomes() {
 		return this.outcomes;
+	}
+
+	ChildWorkflows children() {
+		return this.children;
 	}
 
 	TaskLimitCheck limits() {
@@ -99,6 +106,7 @@ final class Workflows {
 			return CompletableFuture.completedFuture(0);
 		}, 1, Duration.ofSeconds(3), (task) -> "");
 		return List.of(this.hung.queueType(member), this.keyedCalls.type(),
+				stored(ChildWorkflows.TYPE, ChildWorkflows.Relative.class, Object.class, this.children::newProcess),
 				stored(Requester.TYPE, Requester.class, Requester.Journal.class, () -> new Requester(this.cluster)),
 				stored(Responder.TYPE, Responder.class, int[].class, () -> new Responder(member)),
 				this.cluster.plan().queueType(this.limits.observe(step, member)),
@@ -135,6 +143,9 @@ final class Workflows {
 		}
 		if (this.cluster.plan() instanceof KeyedCalls.Plan) {
 			this.keyedCalls.act(random);
+		}
+		if (this.cluster.plan() instanceof ChildWorkflowsPlan) {
+			this.children.act(member, random);
 		}
 		if (random.chance(0.15)) {
 			Job job = new Job(this.numbers++);

@@ -136,6 +136,26 @@ class WorkflowFormatTests {
 		});
 	}
 
+	@Test
+	void storedResultsAndWaitingRequestsOpen() {
+		execute("workflows-results.sql");
+		application(this.url).run((context) -> {
+			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+			Steps steps = context.getBean(Steps.class);
+			Duration timeout = Duration.ofMinutes(1);
+			assertThat(hub.reference("stored-complete").result(Object.class, timeout).join())
+				.isEqualTo(new Clerk.Receipt("done"));
+			assertThatThrownBy(hub.reference("stored-failed").result(Object.class, timeout)::join)
+				.hasMessageContaining("IllegalStateException: sold out");
+			steps.on("finish", (run) -> run.context().complete(new Clerk.Receipt("child")));
+			hub.call("stored-child", "finish").join();
+			hub.stop("stored-doomed").join();
+			await().atMost(timeout)
+				.untilAsserted(() -> assertThat(hub.<List<String>>call("stored-parent", new Read()).join())
+					.containsExactlyInAnyOrder("ask", "reply child", "unknown y"));
+		});
+	}
+
 	private void execute(String script) {
 		DatabasePopulatorUtils.execute(
 				new ResourceDatabasePopulator(new ClassPathResource("io/processhub/store/" + script)), this.dataSource);

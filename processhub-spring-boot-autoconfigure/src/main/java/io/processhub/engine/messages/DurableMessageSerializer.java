@@ -26,6 +26,7 @@ import org.springframework.util.ClassUtils;
 
 import io.processhub.engine.database.StoredClassNames;
 import io.processhub.state.JsonStateSerializer;
+import io.processhub.state.ProcessResult;
 import io.processhub.state.ReminderMessage;
 import io.processhub.store.StoreCodec;
 import io.processhub.supervisor.DurableDelivery.Content;
@@ -96,9 +97,7 @@ final class DurableMessageSerializer {
 	 * Serialize the payload of a message that is not a method invocation.
 	 */
 	MessageDocument toDocument(Content content) {
-		Class<?> type = classOf(content.message());
-		Assert.isTrue(type.getTypeParameters().length == 0 && !(content.message() instanceof Collection<?>),
-				"its class is generic, so what it contains would lose its type. Put it into a record");
+		Class<?> type = concreteClassOf(content.message());
 		return new MessageDocument(StoredNames.of(type), null, List.of(),
 				List.of(text(checkSize(this.checked.write(content.message(), type)))), content.context(),
 				content.trace(), null);
@@ -124,6 +123,24 @@ final class DurableMessageSerializer {
 	}
 
 	@Nullable Object readReply(WorkflowHeader.Result reply, ResolvableType parameter, @Nullable ClassLoader loader) {
+		return read(reply, parameter, loader, "The reply is a %s, but the @OnReply method takes a %s");
+	}
+
+	/**
+	 * Serialize the result of a process, which has no declared type.
+	 */
+	ProcessResult writeResult(Object value) {
+		WorkflowHeader.Result written = writeReply(value, ResolvableType.forClass(concreteClassOf(value)));
+		return new ProcessResult(false, written.types(), written.text());
+	}
+
+	@Nullable Object readResult(ProcessResult result, Class<?> type, @Nullable ClassLoader loader) {
+		return result.types().isEmpty() ? null : read(new WorkflowHeader.Result(result.types(), result.text(), 0),
+				ResolvableType.forClass(type), loader, "It is a %s, not a %s");
+	}
+
+	private @Nullable Object read(WorkflowHeader.Result reply, ResolvableType parameter, @Nullable ClassLoader loader,
+			String mismatch) {
 		String name = reply.types().get(0);
 		Class<?> wanted = ClassUtils.resolvePrimitiveIfNecessary(parameter.toClass());
 		Class<?> written = Objects.requireNonNullElse(MessageTypes.load(List.of(wanted), name, loader), wanted);
@@ -132,7 +149,7 @@ final class DurableMessageSerializer {
 			return (boxed != null) ? KotlinValues.unbox(boxed) : null;
 		}
 		Assert.isTrue(wanted.isAssignableFrom(written) || written.isAssignableFrom(wanted),
-				() -> "The reply is a %s, but the @OnReply method takes a %s".formatted(name, wanted.getName()));
+				() -> mismatch.formatted(name, wanted.getName()));
 		boolean subtype = wanted != written && wanted.isAssignableFrom(written)
 				&& written.getTypeParameters().length == 0;
 		return this.codec.read(reply.text().getBytes(StandardCharsets.UTF_8),
@@ -226,6 +243,13 @@ final class DurableMessageSerializer {
 			.limit(call.parameterTypes().length)
 			.map((type) -> GenericTypeResolver.resolveType(type, through))
 			.toList();
+	}
+
+	private static Class<?> concreteClassOf(Object value) {
+		Class<?> type = classOf(value);
+		Assert.isTrue(type.getTypeParameters().length == 0 && !(value instanceof Collection<?>),
+				"its class is generic, so what it contains would lose its type. Put it into a record");
+		return type;
 	}
 
 	private static Class<?> classOf(Object value) {

@@ -98,13 +98,16 @@ public final class MessageNotifier {
 
 	private final AbsentRecipients absent;
 
+	private final ParkedRequests parked;
+
 	private final WorkflowMessages messages;
 
 	public MessageNotifier(HubContext context, Registry registry, Nodes nodes, Requests requests,
 			NodeReadiness readiness, ProcessCreator creator, MessageReader reader, AbsentRecipients absent,
-			WorkflowMessages messages, CommitReads commitReads) {
+			ParkedRequests parked, WorkflowMessages messages, CommitReads commitReads) {
 		this.commitReads = commitReads;
 		this.absent = absent;
+		this.parked = parked;
 		this.messages = messages;
 		this.context = context;
 		this.registry = registry;
@@ -138,6 +141,10 @@ public final class MessageNotifier {
 		if (this.commitReads.needsNotification(outcome)) {
 			enqueue(outcome.processId(), 0);
 		}
+	}
+
+	ParkedRequests parked() {
+		return this.parked;
 	}
 
 	CommitReads commitReads() {
@@ -180,6 +187,9 @@ public final class MessageNotifier {
 			}
 			else if (id.equals(RequestCancellation.RECIPIENT)) {
 				this.messages.canceller().trigger();
+			}
+			else if (ParkedRequests.isQueue(id)) {
+				this.parked.onDue(id);
 			}
 			else if (record != null && record.state() != ProcessState.FAILED) {
 				byNode.computeIfAbsent(record.node(), (node) -> new ArrayList<>()).add(recipient);
@@ -287,7 +297,8 @@ public final class MessageNotifier {
 		if (record != null && record.state() != ProcessState.FAILED) {
 			return isStranded(record);
 		}
-		return !id.equals(WorkflowMessages.HELD) && !id.equals(RequestCancellation.RECIPIENT)
+		return !id.equals(WorkflowMessages.HELD) && !ParkedRequests.isQueue(id)
+				&& !id.equals(RequestCancellation.RECIPIENT)
 				&& (this.context.onDemand(id) == null || this.unstartable.contains(id));
 	}
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.SendOptions;
 import io.processhub.logging.ErrorText;
+import io.processhub.state.ProcessResult;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.NewMessage;
@@ -229,6 +230,21 @@ public final class ReceivedMessage implements DurableMessage {
 		return this.messages.createOutcome(failure(WorkflowHeader.Kind.EXCEPTION, error), this.checkpointed);
 	}
 
+	@Override
+	public boolean awaitsResult() {
+		return isRequest() && document().untilComplete();
+	}
+
+	@Override
+	public NewMessage replyWith(ProcessResult result) {
+		return this.messages.parked().reply(document(), result);
+	}
+
+	@Override
+	public Parked park() {
+		return this.messages.parked().park(document(), placeholderKey("result"));
+	}
+
 	private MessageDocument failure(WorkflowHeader.Kind kind, Throwable error) {
 		if (error instanceof LostRunsException && isFailureExpected()) {
 			return document().toOutcome(kind, WorkflowHeader.Result.unknown(ErrorText.message(error)));
@@ -246,8 +262,9 @@ public final class ReceivedMessage implements DurableMessage {
 		NewMessage watchdog = this.messages.create(document().withHeader(header.toWatchdog(result)),
 				document().cancellableKey().isPresent() ? MISSING_REPLY.key(placeholderKey("watchdog"))
 						: MISSING_REPLY);
-		// A handler that hangs blocks the watchdog, so the request also needs a timeout
-		return header.expected().timeout() ? List.of(watchdog) : List.of(watchdog, this.messages
+		// A handler that hangs blocks the watchdog, so the request also needs a timeout,
+		// unless its reply may take any time
+		return (header.expected().timeout() || awaitsResult()) ? List.of(watchdog) : List.of(watchdog, this.messages
 			.create(document().toOutcome(WorkflowHeader.Kind.MISSING, result), MISSING_REPLY.key(header.timeoutKey())));
 	}
 

@@ -107,6 +107,10 @@ public final class WorkflowMessages {
 		return this.admission;
 	}
 
+	ParkedRequests parked() {
+		return this.notifier.get().parked();
+	}
+
 	RateLimitedLog warnings() {
 		return this.warnings;
 	}
@@ -220,7 +224,7 @@ public final class WorkflowMessages {
 	void discard(String hub, long id, MessageDocument outcome) {
 		WorkflowHeader header = outcome.header();
 		OutcomeType type = OutcomeType.of(outcome);
-		if (type == OutcomeType.WATCHDOG) {
+		if (type == OutcomeType.WATCHDOG && !parked().isWaiting(outcome)) {
 			replace(hub, List.of(replacement(id, failureOf(outcome))));
 			return;
 		}
@@ -265,7 +269,7 @@ public final class WorkflowMessages {
 		});
 	}
 
-	private static CompletedMessage replacement(long id, NewMessage next) {
+	static CompletedMessage replacement(long id, NewMessage next) {
 		return new CompletedMessage(new HandledMessage(id, null), next, "", 0);
 	}
 

@@ -221,7 +221,13 @@ public enum MessageKind {
 	 * Requests that the receiver read the paused tasks from the store before it starts
 	 * another task.
 	 */
-	PAUSES_CHANGED;
+	PAUSES_CHANGED,
+
+	/**
+	 * Names processes that have completed or been removed, so that the receiver reads the
+	 * results that it waits for. An empty list stands for all processes.
+	 */
+	RESULTS;
 
 	private static final MessageKind[] KINDS = values();
 

@@ -67,6 +67,11 @@ public final class Protocol {
 	 */
 	public static final int REQUEST_OUTCOMES = 10;
 
+	/**
+	 * The first protocol version in which nodes wait for the results of processes.
+	 */
+	public static final int RESULTS = 10;
+
 	private Protocol() {
 	}
 

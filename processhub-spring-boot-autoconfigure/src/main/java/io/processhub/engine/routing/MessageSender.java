@@ -61,10 +61,13 @@ public final class MessageSender {
 
 	private final DurableMessageSink durable;
 
+	private final ResultSource results;
+
 	public MessageSender(CallContext calls, Registry registry, ProcessSupervisor supervisor, Router router,
 			RemoteMessageSender remoteSender, Observer observer, Propagation propagation, Duration callTimeout,
 			boolean copiesLocalCalls, BiConsumer<StreamRequest, Flow.Subscriber<Object>> subscriptions,
-			DurableMessageSink durable) {
+			DurableMessageSink durable, ResultSource results) {
+		this.results = results;
 		this.durable = durable;
 		this.subscriptions = subscriptions;
 		this.calls = calls;
@@ -92,6 +95,10 @@ public final class MessageSender {
 
 	DurableMessageSink durable() {
 		return this.durable;
+	}
+
+	ResultSource results() {
+		return this.results;
 	}
 
 	Propagation propagation() {

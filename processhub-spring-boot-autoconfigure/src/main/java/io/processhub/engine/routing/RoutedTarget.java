@@ -65,6 +65,11 @@ record RoutedTarget(MessageSender sender, ProcessAddress address) implements Ref
 		return this.sender.durable().send(id(), type, message, options);
 	}
 
+	@Override
+	public CompletableFuture<@Nullable Object> result(Class<?> type, Duration timeout) {
+		return this.sender.results().result(id(), this.address.creation(), type, timeout);
+	}
+
 	private int replica() {
 		return Objects.requireNonNullElse(this.address.replica(), RoutedMessage.ANY_REPLICA);
 	}

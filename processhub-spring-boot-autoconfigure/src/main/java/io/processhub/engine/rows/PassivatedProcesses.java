@@ -201,6 +201,8 @@ public final class PassivatedProcesses {
 		return this.store
 			.retryForCaller(RequestKind.CONDITIONAL_WRITE, wanted,
 					(store, some) -> store.removeAsleep(this.context.hubId(), some))
+			.whenComplete((removed,
+					failure) -> this.store.projected().listener().afterRemoval((failure == null) ? removed : wanted))
 			.thenApply((removed) -> new StopResult(this.context.hubId(), Set.copyOf(removed), List.of()));
 	}
 

@@ -57,7 +57,11 @@ public final class ProjectedRows {
 
 	private final Executor executor;
 
-	public ProjectedRows(HubContext context, @Nullable ProcessStore store, Executor executor) {
+	private final RemovalListener listener;
+
+	public ProjectedRows(HubContext context, @Nullable ProcessStore store, Executor executor,
+			RemovalListener listener) {
+		this.listener = listener;
 		this.context = context;
 		this.store = store;
 		this.executor = executor;
@@ -68,6 +72,10 @@ public final class ProjectedRows {
 			.stream()
 			.filter((type) -> type.states().projection() != null)
 			.collect(Collectors.toMap(ProcessType::name, (type) -> new ProjectionQueue(executor)));
+	}
+
+	RemovalListener listener() {
+		return this.listener;
 	}
 
 	boolean isUsed() {
@@ -119,6 +127,7 @@ public final class ProjectedRows {
 				return removal.isDone();
 			});
 		}
+		this.listener.afterRemoval(found.values().stream().filter(Removal::isDone).map(Removal::id).toList());
 		return List.copyOf(found.values());
 	}
 
@@ -178,6 +187,7 @@ public final class ProjectedRows {
 					.forEach((process) -> found.add(process.id()));
 				found.forEach(projection.rows()::remove);
 			});
+			this.listener.afterRemoval(found);
 			return removed(found);
 		}
 		catch (RuntimeException | Error ex) {

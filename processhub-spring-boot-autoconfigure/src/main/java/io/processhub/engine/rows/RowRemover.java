@@ -55,6 +55,14 @@ final class RowRemover {
 	 */
 	CompletionStage<List<ProcessError>> remove(List<RemoveRequest> processes) {
 		processes.forEach((each) -> this.removals.merge(each.id(), 1, Integer::sum));
+		return this.projected.listener().beforeRemoval(idsOf(processes)).thenCompose((ready) -> removeNow(processes));
+	}
+
+	private static List<String> idsOf(List<RemoveRequest> processes) {
+		return processes.stream().map(RemoveRequest::id).toList();
+	}
+
+	private CompletionStage<List<ProcessError>> removeNow(List<RemoveRequest> processes) {
 		if (!this.projected.isUsed()) {
 			return removeRows(processes).thenApply((done) -> List.of());
 		}
@@ -109,6 +117,7 @@ final class RowRemover {
 	private CompletionStage<?> removeRows(List<RemoveRequest> processes) {
 		return this.requests.retry(RequestKind.WRITE, processes, (store, some) -> {
 			store.remove(this.context.hubId(), some);
+			this.projected.listener().afterRemoval(idsOf(some));
 			return List.of();
 		}, Long.MAX_VALUE, this::removalsEnded);
 	}

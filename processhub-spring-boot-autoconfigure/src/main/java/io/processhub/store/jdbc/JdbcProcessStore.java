@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
@@ -398,6 +399,15 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	public StoredState state(String hub, String id) {
 		Row row = this.transaction.read(() -> this.states.read(this.jdbc, hub, List.of(id), true)).get(id);
 		return (row != null) ? row.state() : StoredState.NONE;
+	}
+
+	@Override
+	public Map<String, StoredState> states(String hub, List<String> ids) {
+		return this.transaction.read(() -> this.states.read(this.jdbc, hub, ids, true))
+			.entrySet()
+			.stream()
+			.filter((row) -> row.getValue().phase() < REMOVED)
+			.collect(Collectors.toMap(Map.Entry::getKey, (row) -> row.getValue().state()));
 	}
 
 	@Override

@@ -116,7 +116,7 @@ class ProcessExpiryTests {
 			if (++this.attempts > this.hungAttempts) {
 				transaction.run();
 			}
-		}));
+		}, mock(RemovalListener.class)));
 		willReturn(new StoredSpec("p-0", "p", null, RestartPolicy.PERMANENT, 0, null, Map.of(), List.of())).given(rows)
 			.specOf(any());
 		StoreRequests requests = mock();

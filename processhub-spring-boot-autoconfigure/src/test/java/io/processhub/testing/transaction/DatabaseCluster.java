@@ -68,6 +68,10 @@ public class DatabaseCluster implements AutoCloseable {
 		return this.nodes.get(0).getBean(type);
 	}
 
+	public ConfigurableApplicationContext node(int index) {
+		return this.nodes.get(index);
+	}
+
 	/**
 	 * Move a process to a node.
 	 */

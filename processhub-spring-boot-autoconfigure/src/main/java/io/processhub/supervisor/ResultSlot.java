@@ -1,0 +1,87 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.supervisor;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+import io.processhub.state.ProcessResult;
+import io.processhub.state.WaitingRequest;
+import io.processhub.store.NewMessage;
+import io.processhub.supervisor.persistence.StoreCommits;
+
+/**
+ * Gives a handler access to the result of its {@code STORE} process, and to the requests
+ * that wait for the result. All changes are part of the next commit of the state.
+ */
+public final class ResultSlot {
+
+	private static final int MAX_WAITING = 500;
+
+	private static final int MAX_WAITING_LENGTH = 4 << 20;
+
+	private final Cell cell;
+
+	private final StoreCommits commits;
+
+	ResultSlot(Cell cell, StoreCommits commits) {
+		this.cell = cell;
+		this.commits = commits;
+	}
+
+	public String processId() {
+		return this.cell.id;
+	}
+
+	public @Nullable ProcessResult result() {
+		synchronized (this.cell) {
+			return ProcessResult.of(this.cell.reminders());
+		}
+	}
+
+	public List<WaitingRequest> waiting() {
+		synchronized (this.cell) {
+			return WaitingRequest.allOf(this.cell.reminders());
+		}
+	}
+
+	/**
+	 * Set the result, and replace the waiting requests with their replies.
+	 * @return a stage that completes with whether the result is known to be committed
+	 */
+	public CompletionStage<Boolean> set(ProcessResult result, List<NewMessage> replies) {
+		synchronized (this.cell) {
+			waiting().forEach(this::remove);
+			this.cell.reminderScheduler().change(ProcessResult.REMINDER_NAME, result.toReminder());
+			replies.forEach(this.commits::include);
+			// A message change also keeps an outage copy from standing in for the commit
+			return this.commits.include(DurableDelivery.OWNERSHIP_CHECK).committed();
+		}
+	}
+
+	void add(WaitingRequest request) {
+		synchronized (this.cell) {
+			List<WaitingRequest> waiting = waiting();
+			long length = request.body().length() + waiting.stream().mapToLong((each) -> each.body().length()).sum();
+			Assert.state(waiting.size() < MAX_WAITING && length <= MAX_WAITING_LENGTH, () -> this.cell.context.describe(
+					this.cell.id,
+					"at most %d requests of together %d MB can wait for its result; keep the ids of further processes in the state, and send them durable messages"
+						.formatted(MAX_WAITING, MAX_WAITING_LENGTH >> 20)));
+			this.cell.reminderScheduler().change(request.reminderName(), request.toReminder());
+		}
+	}
+
+	void remove(WaitingRequest request) {
+		synchronized (this.cell) {
+			this.cell.reminderScheduler().change(request.reminderName(), null);
+		}
+	}
+
+}

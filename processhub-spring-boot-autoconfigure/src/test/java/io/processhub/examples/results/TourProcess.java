@@ -1,0 +1,52 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.examples.results;
+
+import java.util.UUID;
+
+import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.OnFailure;
+import io.processhub.annotation.OnMessage;
+import io.processhub.annotation.OnReply;
+import io.processhub.annotation.ProcessState;
+import io.processhub.examples.results.BoxOffice.Reserve;
+import io.processhub.examples.results.BoxOffice.Ticket;
+import io.processhub.examples.results.BoxOffice.Tour;
+import io.processhub.process.ProcessContext;
+import io.processhub.process.RequestFailure;
+import io.processhub.process.RequestOptions;
+
+import static io.processhub.annotation.Durability.STORE;
+
+/**
+ * A fan-out to child workflows.
+ */
+@HubProcess(value = "tour", onDemand = "tour-*", durable = STORE, atomic = true, idle = "1m", expireAfter = "30d")
+class TourProcess {
+
+	@ProcessState
+	int price;
+
+	@OnMessage
+	void book(Tour tour, ProcessContext context) {
+		RequestOptions child = RequestOptions.named("show").untilComplete();
+		tour.shows().forEach((reserve) -> context.request("booking-" + UUID.randomUUID(), reserve, child));
+	}
+
+	@OnReply
+	void booked(Reserve reserve, Ticket ticket, ProcessContext context) {
+		this.price += ticket.price();
+		if (context.openRequests() == 0) {
+			context.complete(this.price);
+		}
+	}
+
+	@OnFailure
+	void failed(Reserve reserve, RequestFailure failure, ProcessContext context) {
+		context.completeExceptionally(new IllegalStateException(failure.message()));
+	}
+
+}
