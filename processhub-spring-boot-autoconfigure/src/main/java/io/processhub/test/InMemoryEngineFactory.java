@@ -118,6 +118,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 		types.forEach((name, type) -> onWorkers.put(name,
 				new ProcessType(name, type.restart(), type.shutdownTimeout(), type.tag(), type.factory(),
 						type.handlers().onWorkers())
+					.withName(name, type.names())
 					.withErrorPolicy(type.onError())
 					.withPersistence(type.states())
 					.withOnDemand(type.onDemand())

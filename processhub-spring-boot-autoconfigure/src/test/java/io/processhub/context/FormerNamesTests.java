@@ -23,6 +23,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
+import io.processhub.StoredQuery;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.FormerNames;
 import io.processhub.annotation.HubProcess;
@@ -88,6 +89,8 @@ class FormerNamesTests {
 			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
 			assertThat(hub.ensure("carts", carts).join().unchanged()).containsExactly("a");
 			assertThat(hub.call("a", 1, Integer.class).join()).isEqualTo(2);
+			hub.start(ProcessSpec.of("b", "basket")).join().orThrow();
+			assertThat(hub.stored(StoredQuery.all().withType("cart")).join().items()).hasSize(2);
 			hub.submit("second").join();
 			assertThat(hub.tasks("mail").isPaused().join()).isTrue();
 			hub.tasks("mail").resume().join();
