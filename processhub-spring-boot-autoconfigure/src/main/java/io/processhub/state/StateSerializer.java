@@ -5,13 +5,18 @@
 
 package io.processhub.state;
 
+import java.util.Map;
+
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.ResolvableType;
 import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.memory.SizeLimit;
 import io.processhub.memory.SizeLimitException;
+import io.processhub.store.NamedValues;
 
 /**
  * Converts between the state objects of a process type and their encoded form. All
@@ -46,9 +51,39 @@ public record StateSerializer(PersistenceSettings settings, PayloadCodec codec) 
 	 * fields.
 	 */
 	public EncodedState toUnstored(EncodedState state) {
-		return (this.settings.access() != null && state.encoding() != EncodedState.Encoding.BINARY)
+		return isJsonOfFields(state)
 				? new EncodedState(EncodedState.Encoding.UNSTORED_JSON, state.version(), state.bytes())
 				: encodeAsBinary(decode(state));
+	}
+
+	/**
+	 * Convert the state from a node that does not keep the type in the store. The JSON of
+	 * {@code @ProcessState} fields stays as it is, because only an instance can take the
+	 * result of an upgrade.
+	 * @param value the decoded state
+	 */
+	public EncodedState toStored(EncodedState state, Object value) {
+		if (isJsonOfFields(state)) {
+			return new EncodedState(EncodedState.Encoding.JSON, state.version(), state.bytes());
+		}
+		JsonStateSerializer json = this.settings.json();
+		Assert.state(json == null || !(json.stateType() instanceof NamedValues fields) || fits(value, fields),
+				"The state was saved by a HandoverAware process; introduce @ProcessState and STORE in separate deployments");
+		EncodedState stored = encode(value);
+		verify(stored, true);
+		return stored;
+	}
+
+	/**
+	 * Return whether a state object has named values, or is the value of the only field.
+	 */
+	private static boolean fits(Object value, NamedValues fields) {
+		return value instanceof Map || (fields.types().size() == 1 && ClassUtils
+			.isAssignableValue(ResolvableType.forType(fields.types().values().iterator().next()).toClass(), value));
+	}
+
+	private boolean isJsonOfFields(EncodedState state) {
+		return this.settings.access() != null && state.encoding() != EncodedState.Encoding.BINARY;
 	}
 
 	private EncodedState encodeAsBinary(@Nullable Object state) {

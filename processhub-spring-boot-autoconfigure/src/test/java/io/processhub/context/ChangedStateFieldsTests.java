@@ -5,6 +5,7 @@
 
 package io.processhub.context;
 
+import java.io.Serializable;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,17 +26,26 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
+import io.processhub.RestartPolicy;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.FormerNames;
 import io.processhub.annotation.ProcessState;
+import io.processhub.cluster.PayloadCodec;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterCodec;
+import io.processhub.engine.rows.StateTranscoder;
 import io.processhub.process.HandoverAware;
 import io.processhub.state.EncodedState;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.PersistenceSettings;
+import io.processhub.state.Reminders;
+import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
 import io.processhub.state.StateSerializer;
+import io.processhub.state.UnreadableStateException;
 import io.processhub.store.StoreCodec;
 import io.processhub.store.jackson.JacksonStoreCodec;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.handler.MessageHandlers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -128,6 +138,36 @@ class ChangedStateFieldsTests {
 		assertThat(output).containsOnlyOnce("$Line has the property 'color'")
 			.contains("'weight'", "$Box has the property 'depth'")
 			.doesNotContain("retired", "gross");
+	}
+
+	@Test
+	void renamedFieldOfASerializableMessageIsReported(CapturedOutput output) {
+		HazelcastClusterCodec.create("hub", List.of(getClass().getPackageName()), null).check(Note.class);
+		assertThat(output).contains("$Note is sent with Java serialization");
+	}
+
+	@Test
+	void fieldsOfAnEarlierVersionAreUpgradedWhenTheirTypeBecomesStored() {
+		StateFields fields = fields(Original.class);
+		Original upgraded = new Original();
+		upgraded.name = "upgraded";
+		ProcessType type = new ProcessType("type", RestartPolicy.PERMANENT, null, null, Original::new,
+				MessageHandlers.forAll((instance, message, context) -> null))
+			.withPersistence(new PersistenceSettings(Durability.STORE, 2,
+					new JsonStateSerializer(this.codec, fields.type(), Object.class, (stored) -> upgraded), fields));
+		PayloadCodec wire = HazelcastClusterCodec.create("hub", List.of(), null);
+		EncodedState earlier = new EncodedState(EncodedState.Encoding.UNSTORED_JSON, 1,
+				"{\"x\":1} \n".getBytes(StandardCharsets.UTF_8));
+		Snapshot stored = Objects.requireNonNull(
+				new StateTranscoder(wire).unstored(type, SnapshotFormat.write(Snapshot.of(earlier, Reminders.NONE))));
+		Original process = new Original();
+		restore(fields, process, type.serializer(wire).decode(Objects.requireNonNull(stored.state())));
+		assertThat(process.name).isEqualTo("upgraded");
+		byte[] handedOver = SnapshotFormat.write(Snapshot
+			.of(new EncodedState(EncodedState.Encoding.BINARY, 1, wire.encode(new Sum(1))), Reminders.NONE));
+		assertThatExceptionOfType(UnreadableStateException.class)
+			.isThrownBy(() -> new StateTranscoder(wire).unstored(type, handedOver))
+			.withMessageContaining("separate deployments");
 	}
 
 	@Test
@@ -249,6 +289,9 @@ class ChangedStateFieldsTests {
 	record Line(@FormerNames("item") String product, Size size) {
 	}
 
+	record Note(@FormerNames("text") String content) implements Serializable {
+	}
+
 	record Sum(int net) {
 		@JsonProperty
 		int gross() {
@@ -263,7 +306,7 @@ class ChangedStateFieldsTests {
 
 	}
 
-	public static class Crate {
+	static class Crate {
 
 		@FormerNames("count")
 		private final int amount;

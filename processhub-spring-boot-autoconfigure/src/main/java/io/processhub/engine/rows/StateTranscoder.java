@@ -87,12 +87,10 @@ public record StateTranscoder(PayloadCodec codec) {
 			Object value = (state != null) ? serializer.decode(state) : null;
 			Snapshot converted = snapshot
 				.withReminders(convert(snapshot.reminders(), type, serializer::encodeReminderMessage));
-			if (value == null) {
+			if (state == null || value == null) {
 				return converted.reminders().isEmpty() ? null : converted.withState(null);
 			}
-			EncodedState json = serializer.encode(value);
-			serializer.verify(json, true);
-			return converted.withState(json);
+			return converted.withState(serializer.toStored(state, value));
 		}
 		catch (RuntimeException | LinkageError ex) {
 			throw new UnreadableStateException(ErrorText.of(ex), ex);
