@@ -21,6 +21,8 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 import io.processhub.HubNotFoundException;
 import io.processhub.MessageStatus;
 import io.processhub.cluster.LoadSource;
@@ -43,6 +45,7 @@ import io.processhub.state.SnapshotFormat;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StoredProcess;
+import io.processhub.store.jackson.SchemaNode;
 import io.processhub.strategy.partition.Divergence;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler;
@@ -56,6 +59,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	private static final String THREADS = "processhub-test-";
 
 	private final Map<String, InMemoryHub> hubs = new LinkedHashMap<>();
+
+	private final Map<String, Collection<ProcessType>> declaredTypes = new LinkedHashMap<>();
 
 	private final Random random;
 
@@ -131,6 +136,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 		InMemoryHub hub = new InMemoryHub(settings, withoutMemberList(strategies), onWorkers, this.executor,
 				this.failures, (member) -> ports(member, codec));
 		this.hubs.put(settings.hubId(), hub);
+		this.declaredTypes.put(settings.hubId(), types.values());
 		return hub.first().engine();
 	}
 
@@ -231,6 +237,15 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 					.engine()
 					.detached(found.get(0))
 					.withState(SnapshotFormat.fromColumns(this.store.state(hub.id(), id)).state());
+	}
+
+	/**
+	 * Describe the data that each hub stores.
+	 */
+	List<SchemaNode> schemas() {
+		Assert.state(this.messages != null, "The schema describes JSON; add spring-boot-starter-jackson");
+		HubSchemas schemas = new HubSchemas(this.messages.codec());
+		return this.declaredTypes.entrySet().stream().map((hub) -> schemas.of(hub.getKey(), hub.getValue())).toList();
 	}
 
 	TestFaults faults() {

@@ -5,6 +5,7 @@
 
 package io.processhub.test;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -229,6 +230,20 @@ public final class ProcessHubTester {
 	public void killBeforeCommit(Class<?> type) {
 		Assert.notNull(type, "'type' must not be null");
 		this.engines.faults().kill((processId, message) -> type.isInstance(message));
+	}
+
+	/**
+	 * Verify that this application can read the data of its earlier releases. The process
+	 * types, state, messages, requests and tasks of all hubs are compared with a file
+	 * under version control. A compatible change updates the file.
+	 * @param file the file with the schema, such as
+	 * {@code src/test/resources/stored-schema.txt}
+	 * @throws AssertionError if a change would lose data, with the remedy for each
+	 * change; or if the file did not exist and has been created
+	 */
+	public void verifyStoredSchema(Path file) {
+		Assert.notNull(file, "'file' must not be null");
+		new SchemaFile(file.toAbsolutePath()).verify(this.engines.schemas());
 	}
 
 	/**

@@ -219,6 +219,10 @@ final class ExactCodec implements StoreCodec, KeyModule.KeyCodec {
 		new StateTypeCheck(this.plans, new Warnings(type)).check(type);
 	}
 
+	JsonMapper mapper() {
+		return this.mappers.current();
+	}
+
 	private Root root(Type type) {
 		List<RootPart> parts = new ArrayList<>();
 		if (type instanceof NamedValues named) {

@@ -88,4 +88,8 @@ public final class JacksonStoreCodec implements StoreCodec {
 		return this.delegate.isExact();
 	}
 
+	JsonMapper mapper() {
+		return (this.delegate instanceof ExactCodec exact) ? exact.mapper() : ((MapperCodec) this.delegate).mapper();
+	}
+
 }

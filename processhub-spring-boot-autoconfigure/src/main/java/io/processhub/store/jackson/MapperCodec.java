@@ -90,6 +90,10 @@ final class MapperCodec implements StoreCodec {
 		}
 	}
 
+	JsonMapper mapper() {
+		return this.mapper;
+	}
+
 	private ObjectWriter writer(Type type) {
 		return this.mapper.writerFor(this.mapper.constructType(type));
 	}

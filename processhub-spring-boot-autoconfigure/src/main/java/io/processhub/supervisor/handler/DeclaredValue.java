@@ -47,7 +47,7 @@ public record DeclaredValue(String description, ResolvableType type) {
 	 * Return the type of the reply of a method, or that of its items if the method
 	 * returns a stream.
 	 */
-	static ResolvableType resultOf(Method method, Class<?> userClass) {
+	public static ResolvableType resultOf(Method method, Class<?> userClass) {
 		ResolvableType result = ResolvableType.forMethodReturnType(method, userClass);
 		if (Publishers.isStream(method.getReturnType())) {
 			return result.getGeneric(0);

@@ -203,6 +203,18 @@ public final class OnMessageHandlers implements MessageHandlers {
 		return this.interfaceMethods.findInterface(name);
 	}
 
+	/**
+	 * Return the parameter types of the {@link OnMessage} methods that may change the
+	 * state.
+	 */
+	public List<Class<?>> commandTypes() {
+		return this.handlers.entrySet()
+			.stream()
+			.filter((entry) -> !entry.getValue().isReadOnly())
+			.<Class<?>>map(Map.Entry::getKey)
+			.toList();
+	}
+
 	@Override
 	public OutcomeHandlers replies() {
 		return this.replies;

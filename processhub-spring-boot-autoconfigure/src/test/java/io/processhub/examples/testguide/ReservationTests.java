@@ -5,6 +5,7 @@
 
 package io.processhub.examples.testguide;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -159,6 +160,11 @@ class ReservationTests {
 
 		assertThatThrownBy(call::join).hasCauseInstanceOf(CallTimeoutException.class);
 		mailServer.complete(null);
+	}
+
+	@Test
+	void storedDataStaysReadable() {
+		this.tester.verifyStoredSchema(Path.of("src/test/resources/stored-schema.txt"));
 	}
 
 	@Test
