@@ -16,8 +16,8 @@ import org.springframework.aot.hint.annotation.Reflective;
 /**
  * Marks a method of a {@link HubProcess} as the handler for those of its
  * {@linkplain io.processhub.process.ProcessContext#request(String, Object) requests} that
- * have failed permanently or timed out. At most one failure is delivered for each
- * request. Without such a method, a failed request is kept as a dead letter.
+ * have failed permanently, timed out or been cancelled. At most one failure is delivered
+ * for each request. Without such a method, a failed request is kept as a dead letter.
  * <p>
  * The first parameter is the request, and its type selects the method. A
  * {@link io.processhub.process.RequestFailure} and a

@@ -58,7 +58,7 @@ final class RequestAdmission {
 
 	/**
 	 * Begin an attempt. Blocks.
-	 * @return {@code null} if the attempt is admitted, or else a stage that completes
+	 * @return {@code null} if the attempt is admitted, otherwise a stage that completes
 	 * when the queue may be read again
 	 */
 	@Nullable CompletionStage<?> begin(long id, MessageDocument request) {
