@@ -104,7 +104,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 		this.failures = failures;
 		this.messages = messages;
 		this.store = store;
-		this.random = (store instanceof InMemoryProcessStore) ? new Random(1) : new UniqueIds();
+		this.random = (store instanceof InMemoryProcessStore inMemory && inMemory.markUsed()) ? new Random(1)
+				: new UniqueIds();
 		this.work = work;
 		this.scheduler = work.track(scheduler);
 		this.observations = observations;
@@ -274,7 +275,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	}
 
 	/**
-	 * Draws reproducible jitter, but new ids. A database may remember the call ids of an
+	 * Draws reproducible jitter, but new ids. A store may remember the call ids of an
 	 * earlier test context, and a call with the same id would get the earlier reply.
 	 */
 	private static final class UniqueIds extends Random {

@@ -50,6 +50,8 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 
 	private final InstantSource clock;
 
+	private boolean used;
+
 	/**
 	 * Create a store that uses the system clock.
 	 */
@@ -79,6 +81,16 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 	 */
 	synchronized boolean isEmpty(String hub) {
 		return entries(hub).isEmpty() && messageStore().isEmpty(hub);
+	}
+
+	/**
+	 * Record that a test context uses this store.
+	 * @return whether that context is the first one
+	 */
+	synchronized boolean markUsed() {
+		boolean first = !this.used;
+		this.used = true;
+		return first;
 	}
 
 	private Map<String, Entry> entries(String hub) {

@@ -61,6 +61,15 @@ class SharedDatabaseTests {
 	}
 
 	@Test
+	void callIsNotMistakenForARetryIfContextsShareAnInMemoryStore() {
+		ProcessStore store = new InMemoryProcessStore();
+		ApplicationContextRunner shared = this.runner.withBean("shared", ProcessStore.class, () -> store,
+				(definition) -> definition.setPrimary(true));
+		shared.run((context) -> add(context, 1));
+		shared.run((context) -> assertThat(add(context, 10)).isEqualTo(11));
+	}
+
+	@Test
 	void pausedContextStopsItsHubsAndResumesWithTheChangesOfAnother() {
 		ApplicationContextRunner cached = this.runner.withPropertyValues(ClusterName.GENERATED_PROPERTY + "=test");
 		cached.run((first) -> {
