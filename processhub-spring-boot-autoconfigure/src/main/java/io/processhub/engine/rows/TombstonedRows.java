@@ -5,6 +5,8 @@
 
 package io.processhub.engine.rows;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,15 +18,20 @@ import java.util.function.Predicate;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.state.Reminders;
+import io.processhub.state.SnapshotFormat;
+import io.processhub.state.WaitingRequest;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredState;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.wire.WireException;
 
 /**
  * Cleans up rows that are marked as running although the directory has a tombstone for
@@ -42,6 +49,12 @@ import io.processhub.supervisor.definition.ProcessType;
 final class TombstonedRows {
 
 	private static final Log logger = LogFactory.getLog(TombstonedRows.class);
+
+	/**
+	 * The time that a removal which is still being retried gets before its process
+	 * resumes.
+	 */
+	private static final Duration RESUME_DELAY = Duration.ofSeconds(30);
 
 	private final HubContext context;
 
@@ -81,7 +94,7 @@ final class TombstonedRows {
 					|| (timedOut.test(record) && mayHaveState(store, this.context.hubId(), record))) {
 				// Add 1 to get the epoch of the row, because DirectoryRestorer.record()
 				// has subtracted 1
-				passivations.add(new SleepRequest(record.id(), record.epoch() + 1, null));
+				passivations.add(new SleepRequest(record.id(), record.epoch() + 1, wakeAt(store, record.id())));
 			}
 			else {
 				removals.add(new RemoveRequest(record.id(), record.incarnation(), 0, 0));
@@ -92,9 +105,26 @@ final class TombstonedRows {
 		}
 		else if (!removals.isEmpty()) {
 			store.remove(this.context.hubId(), removals);
+			this.store.projected().listener().afterRemoval(removals.stream().map(RemoveRequest::id).toList());
 		}
 		if (!passivations.isEmpty()) {
 			passivate(store, this.context.hubId(), passivations);
+		}
+	}
+
+	/**
+	 * Return when to activate a process whose stop has been interrupted. The process
+	 * resumes on its own only if requests wait for its result, because they would
+	 * otherwise never end.
+	 */
+	private @Nullable Instant wakeAt(ProcessStore store, String id) {
+		try {
+			Reminders reminders = SnapshotFormat.fromColumns(store.state(this.context.hubId(), id)).reminders();
+			return WaitingRequest.allOf(reminders).isEmpty() ? null
+					: Instant.ofEpochMilli(this.context.scheduler().sharedTimeMillis()).plus(RESUME_DELAY);
+		}
+		catch (UnsupportedOperationException | WireException ex) {
+			return null;
 		}
 	}
 
