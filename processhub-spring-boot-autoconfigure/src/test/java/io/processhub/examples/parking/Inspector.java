@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
-import io.processhub.process.ProcessContext;
 
 /**
  * Waits for a remote service without holding a thread.
@@ -24,10 +23,8 @@ class Inspector {
 	}
 
 	@OnMessage
-	CompletableFuture<String> findOwner(FindOwner query, ProcessContext context) {
-		CompletableFuture<String> owner = this.register.findOwner(query.plate());
-		context.callCancelled().thenRun(() -> owner.cancel(true));
-		return owner;
+	CompletableFuture<String> findOwner(FindOwner query) {
+		return this.register.findOwner(query.plate());
 	}
 
 	record FindOwner(String plate) {

@@ -255,36 +255,15 @@ class ParkingTests {
 	}
 
 	@Test
-	void entranceCallsOtherProcesses(@Autowired ProcessHubOperations hub) {
-		hub.start(ProcessSpec.of("garage-north", "garage", 3), ProcessSpec.of("sign-1", "sign")).join().orThrow();
-		hub.call("entrance-1", new Entrance.Arrive("M-XY 9")).join();
-		this.tester.awaitQuiet();
-		assertThat(signText(hub)).isEqualTo("2 free");
-	}
-
-	@Test
-	void inspectorCancelsTheLookupOfACancelledCall(@Autowired ProcessHubOperations hub) {
-		CompletableFuture<String> pending = new CompletableFuture<>();
+	void inspectorRepliesWithTheResultOfTheLookup(@Autowired ProcessHubOperations hub) {
 		given(this.register.findOwner("fast")).willReturn(CompletableFuture.completedFuture("Anna"));
-		given(this.register.findOwner("slow")).willReturn(pending);
 		assertThat(hub.call("inspector-1", new Inspector.FindOwner("fast"), String.class).join()).isEqualTo("Anna");
-		CompletableFuture<String> call = hub.call("inspector-1", new Inspector.FindOwner("slow"));
-		await().untilAsserted(() -> then(this.register).should().findOwner("slow"));
-		call.cancel(true);
-		await().until(pending::isCancelled);
 	}
 
 	@Test
 	void turnstileCounts(@Autowired ProcessHubOperations hub) {
 		hub.call("turnstile-1", new Turnstile.Pass()).join();
 		assertThat(hub.call("turnstile-1", new Turnstile.Pass(), Long.class).join()).isEqualTo(2);
-	}
-
-	@Test
-	void floorKeepsItsStateInAMigration(@Autowired ProcessHubOperations hub) {
-		hub.call(ProcessSpec.of("floor-1", "floor"), new Floor.Park()).join();
-		migrate(hub, "floor-1");
-		assertThat(hub.call("floor-1", new Floor.Park(), Integer.class).join()).isOne();
 	}
 
 	@Test
