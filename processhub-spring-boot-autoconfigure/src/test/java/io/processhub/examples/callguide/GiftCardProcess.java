@@ -14,7 +14,7 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "gift-card", onDemand = "card-*", durable = Durability.CLUSTER)
+@HubProcess(value = "gift-card", onDemand = "card-*", durable = Durability.CLUSTER, atomic = true)
 class GiftCardProcess implements GiftCard {
 
 	@ProcessState

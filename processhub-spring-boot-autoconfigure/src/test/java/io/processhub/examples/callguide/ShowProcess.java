@@ -15,7 +15,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "show", onDemand = "show-*", durable = Durability.CLUSTER)
+@HubProcess(value = "show", onDemand = "show-*", durable = Durability.CLUSTER, atomic = true)
 class ShowProcess implements Show {
 
 	@ProcessState

@@ -12,7 +12,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.STORE)
+@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.STORE, atomic = true)
 class CartProcess implements Cart {
 
 	@ProcessState

@@ -13,7 +13,7 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "warehouse", onDemand = "warehouse-*", durable = Durability.STORE)
+@HubProcess(value = "warehouse", onDemand = "warehouse-*", durable = Durability.STORE, atomic = true)
 class WarehouseProcess implements Warehouse {
 
 	@ProcessState

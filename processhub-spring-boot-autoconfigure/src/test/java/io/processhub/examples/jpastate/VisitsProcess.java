@@ -10,7 +10,7 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "visits", onDemand = "visits-*", durable = Durability.STORE)
+@HubProcess(value = "visits", onDemand = "visits-*", durable = Durability.STORE, atomic = true)
 class VisitsProcess {
 
 	@ProcessState

@@ -13,7 +13,7 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.CLUSTER)
+@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.STORE, atomic = true)
 class CartProcess implements Cart {
 
 	@ProcessState

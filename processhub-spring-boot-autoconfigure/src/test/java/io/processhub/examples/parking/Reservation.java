@@ -16,7 +16,7 @@ import io.processhub.process.ProcessContext;
 /**
  * A reservation that expires unless it is confirmed.
  */
-@HubProcess(value = "reservation", onDemand = "reservation-*", durable = Durability.STORE)
+@HubProcess(value = "reservation", onDemand = "reservation-*", durable = Durability.STORE, atomic = true)
 class Reservation {
 
 	@ProcessState

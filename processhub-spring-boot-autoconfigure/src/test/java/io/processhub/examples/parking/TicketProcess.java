@@ -14,7 +14,7 @@ import io.processhub.process.ProcessContext;
 /**
  * A ticket that starts on demand, is passivated, and deletes itself.
  */
-@HubProcess(value = "ticket", onDemand = "ticket-*", idle = "15m", durable = Durability.STORE,
+@HubProcess(value = "ticket", onDemand = "ticket-*", idle = "15m", durable = Durability.STORE, atomic = true,
 		restart = RestartPolicy.TRANSIENT)
 class TicketProcess implements Ticket {
 

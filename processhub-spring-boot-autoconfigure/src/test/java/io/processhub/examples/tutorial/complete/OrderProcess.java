@@ -15,7 +15,7 @@ import io.processhub.annotation.OnReply;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "order", onDemand = "order-*", durable = Durability.STORE, idle = "1m")
+@HubProcess(value = "order", onDemand = "order-*", durable = Durability.STORE, atomic = true, idle = "1m")
 class OrderProcess implements Order {
 
 	@ProcessState

@@ -16,7 +16,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.annotation.Redelivery;
 
-@HubProcess(value = "warehouse", id = "warehouse", durable = Durability.STORE)
+@HubProcess(value = "warehouse", id = "warehouse", durable = Durability.STORE, atomic = true)
 class WarehouseProcess {
 
 	@ProcessState

@@ -15,7 +15,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.STORE, idle = "1m")
+@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.STORE, atomic = true, idle = "1m")
 class CartProcess implements Cart {
 
 	@ProcessState
