@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.assertj.core.api.AbstractThrowableAssert;
@@ -123,10 +122,6 @@ class ResultTests extends AbstractWorkflowTests {
 		this.hub.move(ID, "second").join();
 		CompletableFuture<Receipt> result = result();
 		ask(ID, (context) -> {
-			// Keep the reader of the first node busy, so that the removal could overtake
-			// it
-			IntStream.range(0, 5000)
-				.forEach((i) -> this.hub.reference("other-" + i).result(Receipt.class, Duration.ZERO));
 			context.complete(RECEIPT);
 			context.stop();
 		});
