@@ -18,7 +18,7 @@ import io.processhub.process.RequestOptions;
 
 import static io.processhub.annotation.Durability.STORE;
 
-@HubProcess(value = "purchase", onDemand = "purchase-*", durable = STORE, idle = "5m")
+@HubProcess(value = "purchase", onDemand = "purchase-*", durable = STORE, idle = "5m", atomic = true)
 class Purchase {
 
 	@ProcessState

@@ -18,7 +18,7 @@ import io.processhub.process.When;
 /**
  * Creates invoices every night.
  */
-@HubProcess(value = "invoice-job", id = "invoice-job", durable = Durability.STORE)
+@HubProcess(value = "invoice-job", id = "invoice-job", durable = Durability.STORE, atomic = true)
 class InvoiceJob implements ProcessLifecycle {
 
 	@ProcessState

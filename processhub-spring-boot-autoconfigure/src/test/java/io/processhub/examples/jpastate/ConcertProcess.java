@@ -15,7 +15,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "concert", onDemand = "concert-*", durable = Durability.STORE)
+@HubProcess(value = "concert", onDemand = "concert-*", durable = Durability.STORE, atomic = true)
 class ConcertProcess {
 
 	private final EntityManager entities;

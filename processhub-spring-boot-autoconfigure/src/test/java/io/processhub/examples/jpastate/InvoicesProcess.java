@@ -14,7 +14,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "invoices", onDemand = "invoices-*", durable = Durability.STORE)
+@HubProcess(value = "invoices", onDemand = "invoices-*", durable = Durability.STORE, atomic = true)
 class InvoicesProcess {
 
 	private final TransactionTemplate transactions;

@@ -16,7 +16,7 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "match", onDemand = "match-*", durable = Durability.CLUSTER)
+@HubProcess(value = "match", onDemand = "match-*", durable = Durability.CLUSTER, atomic = true)
 class MatchProcess implements Match {
 
 	@ProcessState

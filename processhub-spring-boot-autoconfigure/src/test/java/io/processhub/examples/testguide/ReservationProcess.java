@@ -13,7 +13,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "reservation", onDemand = "reservation-*", durable = Durability.STORE)
+@HubProcess(value = "reservation", onDemand = "reservation-*", durable = Durability.STORE, atomic = true)
 class ReservationProcess implements Reservation {
 
 	@ProcessState

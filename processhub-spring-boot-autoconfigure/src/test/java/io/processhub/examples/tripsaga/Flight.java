@@ -11,7 +11,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.annotation.Redelivery;
 
-@HubProcess(value = "flight", durable = Durability.STORE)
+@HubProcess(value = "flight", durable = Durability.STORE, atomic = true)
 class Flight {
 
 	@ProcessState

@@ -16,7 +16,8 @@ import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.RequestFailure;
 
-@HubProcess(value = "trip", onDemand = "trip-*", durable = Durability.STORE, idle = "5m", expireAfter = "90d")
+@HubProcess(value = "trip", onDemand = "trip-*", durable = Durability.STORE, idle = "5m", expireAfter = "90d",
+		atomic = true)
 class Trip {
 
 	@ProcessState
