@@ -74,9 +74,8 @@ final class LocalAttempt {
 			return;
 		}
 		run.beginTask().whenCompleteAsync((admitted, failure) -> this.owner.locked(() -> {
-			// A grant that has waited for the store may stem from a queue that has lost a
-			// merge since
-			boolean current = !this.owner.haveNodesChangedSince(this.acceptedAt);
+
+			boolean current = !this.owner.isStaleGrant(this.acceptedAt);
 			boolean runs = failure == null && admitted && current && !this.interrupted && this.owner.mayRunHere();
 			if (runs) {
 				execute();

@@ -34,6 +34,8 @@ final class TaskQueues {
 
 	private static final long RECENT_NANOS = Duration.ofMinutes(1).toNanos();
 
+	private static final long STALE_GRANT_NANOS = Duration.ofSeconds(1).toNanos();
+
 	final TaskType type;
 
 	final TaskEnvironment environment;
@@ -111,8 +113,13 @@ final class TaskQueues {
 		return this.requestsByNode.computeIfAbsent(node, (key) -> new Permits(MAX_REQUESTS_PER_NODE));
 	}
 
-	boolean haveNodesChangedSince(long time) {
-		return this.nodesChangedAt - time > 0;
+	/**
+	 * Return whether a grant has waited so long, around a change of the nodes, that its
+	 * queue may have lost a merge in the meantime.
+	 */
+	boolean isStaleGrant(long acceptedAt) {
+		return acceptedAt - this.nodesChangedAt < RECENT_NANOS
+				&& this.environment.context().now() - acceptedAt > STALE_GRANT_NANOS;
 	}
 
 	boolean haveNodesChangedRecently() {
