@@ -122,6 +122,14 @@ class ChildWorkflowTests extends AbstractWorkflowTests {
 
 	@Test
 	@Tag("integration")
+	void parentDoesNotExpireWhileALateResultCanFollow() {
+		ask("listed-parent", (context) -> context.request("stored-slow", new Work("a"),
+				RequestOptions.named("child").untilComplete().timeout(Duration.ofSeconds(5))));
+		this.time.advance(Duration.ofDays(91));
+		assertThat(log("listed-parent")).containsExactly("ask", "unknown a");
+	}
+
+	@Test
 	void expiryOfTheChildIsAFailure() {
 		requestResult(REQUESTER);
 		this.time.advance(Duration.ofDays(91));

@@ -52,12 +52,15 @@ public final class OrphanedRequests {
 				|| !this.messages.table().supportsWorkflows()) {
 			return false;
 		}
+		// A request moves from its recipient to the parked ones, so the order matters
+		return isAbsent(request, request.recipient()) && isAbsent(request, ParkedRequests.queueOf(request.recipient()));
+	}
+
+	private boolean isAbsent(OpenRequest request, String queue) {
 		String name = DurableSender.shorten(request.name());
 		List<MessageInfo> candidates = new ArrayList<>();
 		for (MessageStatus status : STATUSES) {
-			List<MessageInfo> page = this.messages.table()
-				.workflows()
-				.listOf(this.hub, status, request.recipient(), 0, PAGE);
+			List<MessageInfo> page = this.messages.table().workflows().listOf(this.hub, status, queue, 0, PAGE);
 			if (page.size() == PAGE) {
 				return false;
 			}

@@ -82,7 +82,7 @@ public final class ParkedRequests {
 		return id.startsWith(PREFIX);
 	}
 
-	private static String queueOf(String processId) {
+	static String queueOf(String processId) {
 		return PREFIX + ((processId.length() <= MAX_READABLE_ID) ? processId
 				: UUID.nameUUIDFromBytes(processId.getBytes(StandardCharsets.UTF_8)));
 	}
