@@ -7,6 +7,7 @@ package io.processhub.context;
 
 import java.io.Serializable;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -30,6 +31,7 @@ import io.processhub.supervisor.definition.DeclaredClasses;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 import io.processhub.supervisor.handler.ReactiveTypes;
+import io.processhub.value.FieldNames;
 import io.processhub.value.StoredNames;
 
 /**
@@ -102,11 +104,24 @@ final class FormerNamesCheck {
 			checkListed(type, "(?U)[\\w$]+(\\.[\\w$]+)*");
 		}
 		StoredNames.all(type).forEach((name) -> claim("class", name, type.getName()));
+		checkFields(type);
+
 		if (StoredNames.isRenamed(type) && Serializable.class.isAssignableFrom(type)
 				&& !Enum.class.isAssignableFrom(type) && !type.isInterface()) {
 			logger.warn(
 					"The renamed class %s is Serializable, and Java serialization ignores @FormerNames, so calls between releases can fail. Remove Serializable in a deployment before the renaming"
 						.formatted(type.getName()));
+		}
+	}
+
+	private void checkFields(Class<?> type) {
+		try {
+			for (Field field : type.getDeclaredFields()) {
+				FieldNames.all(field).forEach((name) -> claim("field", type.getName() + "." + name, field.getName()));
+			}
+		}
+		catch (LinkageError ex) {
+			logger.debug("A declared class refers to a missing class", ex);
 		}
 	}
 

@@ -65,6 +65,7 @@ class FormerNamesTests {
 				Arguments.of(List.of(TwoMethods.class), "Overlapping.put(int)' belongs to both"),
 				Arguments.of(List.of(RenamedMailer.class, OtherMailer.class), "also has or had the name 'mail'"),
 				Arguments.of(List.of(AnnotatedImplementation.class), "Clients cannot see"),
+				Arguments.of(List.of(TwoConstants.class), "Plan.ACTIVE' belongs to both"),
 				Arguments.of(List.of(BlankName.class), "are not valid"));
 	}
 
@@ -232,6 +233,22 @@ class FormerNamesTests {
 		@Override
 		@FormerNames("store")
 		public void put(int amount) {
+		}
+
+	}
+
+	@HubProcess("plans")
+	static class TwoConstants {
+
+		@OnMessage
+		void choose(Plan plan) {
+		}
+
+		enum Plan {
+
+			@FormerNames("ACTIVE")
+			TRIAL, ACTIVE
+
 		}
 
 	}
