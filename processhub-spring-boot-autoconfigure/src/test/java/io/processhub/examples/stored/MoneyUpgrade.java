@@ -6,6 +6,7 @@
 package io.processhub.examples.stored;
 
 import org.springframework.stereotype.Component;
+import org.springframework.util.Assert;
 
 import io.processhub.process.EarlierState;
 import io.processhub.process.StateUpgrade;
@@ -15,6 +16,7 @@ class MoneyUpgrade implements StateUpgrade<Money> {
 
 	@Override
 	public Money upgrade(EarlierState stored) {
+		Assert.state(stored.version() == 1, "Add a conversion for this version");
 		return new Money(stored.as(Version1.class).euros() * 100, "EUR");
 	}
 
