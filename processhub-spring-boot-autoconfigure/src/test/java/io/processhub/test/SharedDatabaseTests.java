@@ -82,10 +82,37 @@ class SharedDatabaseTests {
 		});
 	}
 
+	@Test
+	void pausedContextKeepsStateThatIsNotStored() {
+		this.runner.withPropertyValues(ClusterName.GENERATED_PROPERTY + "=test")
+			.withUserConfiguration(Unstored.class)
+			.run((context) -> {
+				ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+				hub.call("unstored-1", 1L, Long.class, Duration.ofSeconds(30)).join();
+				context.pause();
+				context.restart();
+				assertThat(hub.call("unstored-1", 10L, Long.class, Duration.ofSeconds(30)).join()).isEqualTo(11);
+			});
+	}
+
 	private static long add(ApplicationContext context, long amount) {
 		return context.getBean(ProcessHubOperations.class)
 			.call("tally-1", amount, Long.class, Duration.ofSeconds(30))
 			.join();
+	}
+
+	@HubProcess(value = "unstored", onDemand = "unstored-*")
+	static class Unstored {
+
+		@ProcessState
+		private long sum;
+
+		@OnMessage
+		long add(Long amount) {
+			this.sum += amount;
+			return this.sum;
+		}
+
 	}
 
 	@HubProcess(value = "tally", onDemand = "tally-*", durable = Durability.STORE)
