@@ -436,7 +436,7 @@
 										<sourceFileInclude>io/processhub/store/NamedValues.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/Queue*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/Replacement.java</sourceFileInclude>
-										<sourceFileInclude>io/processhub/store/Request*.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/RequestCancellation.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/State*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/StoreCodec.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/Stored*.java</sourceFileInclude>
