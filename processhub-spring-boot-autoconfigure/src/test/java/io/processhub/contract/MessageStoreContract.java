@@ -18,7 +18,6 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -290,7 +289,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 	@Test
 	void callReplyIsNeverDeliveredAndStaysUntilItsErasureOrExpiry() {
 		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
-		Assumptions.assumeTrue(workflows.supportsCallReplies());
+		assumeSupported(workflows, workflows.supportsCallReplies(), "supportsCallReplies");
 		Stream.of("a", "b")
 			.forEach((id) -> add(
 					new NewMessage(id, id, NewMessage.CALL_REPLY_NAME, bytes(id), NOW, NOW.plusSeconds(1))));
