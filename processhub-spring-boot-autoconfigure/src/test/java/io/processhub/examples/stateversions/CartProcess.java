@@ -15,7 +15,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
 @FormerNames("basket")
-@HubProcess(value = "cart", onDemand = "cart-*", idle = "15m", durable = Durability.STORE)
+@HubProcess(value = "cart", onDemand = "cart-*", idle = "15m", durable = Durability.STORE, atomic = true)
 class CartProcess {
 
 	@ProcessState

@@ -11,7 +11,8 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "customer", onDemand = "customer-*", durable = Durability.STORE, droppedFields = "fax")
+@HubProcess(value = "customer", onDemand = "customer-*", durable = Durability.STORE, atomic = true,
+		droppedFields = "fax")
 class CustomerProcess {
 
 	@ProcessState

@@ -10,7 +10,7 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "wallet", onDemand = "wallet-*", durable = Durability.STORE, stateVersion = 2)
+@HubProcess(value = "wallet", onDemand = "wallet-*", durable = Durability.STORE, atomic = true, stateVersion = 2)
 class WalletProcess {
 
 	@ProcessState

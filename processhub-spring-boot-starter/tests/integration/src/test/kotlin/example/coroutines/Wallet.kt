@@ -72,7 +72,7 @@ class Gateway {
 
 }
 
-@HubProcess("wallet", durable = Durability.STORE)
+@HubProcess("wallet", durable = Durability.STORE, atomic = true)
 class WalletProcess(private val hub: ProcessHubOperations, private val gateway: Gateway) : Wallet {
 
 	@ProcessState

@@ -12,7 +12,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "shipment", onDemand = "shipment-*", durable = Durability.STORE, idle = "5m")
+@HubProcess(value = "shipment", onDemand = "shipment-*", durable = Durability.STORE, atomic = true, idle = "5m")
 class ShipmentProcess implements Shipment {
 
 	@ProcessState
