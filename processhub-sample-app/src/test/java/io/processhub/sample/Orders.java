@@ -65,6 +65,15 @@ final class Orders {
 	}
 
 	/**
+	 * Let the nodes find each other by DNS, with the TLS and the quorum of the manual.
+	 */
+	void useDnsWithTlsAndQuorum() {
+		Path certificates = this.cluster.write("tls/empty", "").getParent();
+		String properties = Manual.example("service-dns:") + Manual.tlsAndQuorum(certificates);
+		provide("memory", List.of(this.cluster.write("production.yml", properties)));
+	}
+
+	/**
 	 * Have the pods that start from now on ask the API, with the rights of the manual.
 	 * @param args further arguments
 	 */

@@ -70,6 +70,19 @@ class RealKubernetesRolloutE2eTests {
 	}
 
 	@Test
+	void statefulSetUsesTlsAndIsReadyOnlyWithAQuorum() {
+		this.orders.useDnsWithTlsAndQuorum();
+		cluster.apply(Manual.statefulSet(1));
+		Orders.await()
+			.untilAsserted(() -> assertThat(cluster.pods()).singleElement()
+				.satisfies((pod) -> assertThat(pod.log()).contains("Started SampleApplication")));
+		assertThat(this.orders.nodes().get(0).get("/readyz").status()).isEqualTo(503);
+		this.orders.addNode();
+		assertThat(cluster.pods()).allSatisfy((pod) -> assertThat(pod.exec("curl -s 127.0.0.1:8081/actuator/health"))
+			.contains("\"tls\":\"require\""));
+	}
+
+	@Test
 	void statefulSetIsReplacedWithoutAFailedCall() {
 		this.orders.useDns(RollingRestart.PATIENCE);
 		cluster.apply(Manual.statefulSet() + "---\n" + Orders.SERVICE);

@@ -37,6 +37,19 @@ public final class Manual {
 	}
 
 	/**
+	 * Return the properties for TLS and a quorum. The pods of a test have no volumes, so
+	 * a directory with new certificates takes the place of the mounted secret.
+	 * @param directory the directory in which to create the certificates
+	 * @return the properties as YAML
+	 */
+	public static String tlsAndQuorum(Path directory) {
+		Path script = Path.of("..", "docs", "tls", "make-certificates.sh").toAbsolutePath();
+		new Host(directory).run(new ProcessBuilder("sh", script.toString(), directory.toString()));
+		String mountPath = statefulSet().replaceFirst("(?s).*mountPath: (\\S+).*", "$1");
+		return example("ssl.bundle: nodes").replace(mountPath, directory.toString());
+	}
+
+	/**
 	 * Return the manifests of the StatefulSet and of what goes with it.
 	 * @return the manifests
 	 */
