@@ -7,6 +7,7 @@ package io.processhub.sample;
 
 import org.springframework.context.annotation.Profile;
 
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.process.ConflictAware;
 
@@ -14,7 +15,7 @@ import io.processhub.process.ConflictAware;
  * The twin of a device where there is no database. After a split, what both sides have
  * counted is added up.
  */
-@HubProcess(DeviceTwin.TYPE)
+@HubProcess(value = DeviceTwin.TYPE, durable = Durability.NONE)
 @Profile("memory")
 class InMemoryDeviceTwin extends DeviceTwin implements ConflictAware<DeviceState> {
 

@@ -12,6 +12,8 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.function.Function;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -44,6 +46,8 @@ import io.processhub.supervisor.handler.OnMessageHandlers;
  * they are proxied
  */
 record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass) {
+
+	private static final Log logger = LogFactory.getLog(HandlerMethods.class);
 
 	static HandlerMethods of(ConfigurableListableBeanFactory beanFactory, String beanName) {
 		Class<?> targetClass = AutoProxyUtils.determineTargetClass(beanFactory, beanName);
@@ -116,8 +120,13 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	 */
 	Durability durability(String hub, Durability wanted, @Nullable StateFields fields) {
 		if (fields != null || HandoverAware.class.isAssignableFrom(this.userClass)) {
-			boolean merges = ConflictAware.class.isAssignableFrom(this.userClass);
-			return (wanted == Durability.AUTO && merges) ? Durability.NONE : wanted;
+			if (wanted == Durability.AUTO && ConflictAware.class.isAssignableFrom(this.userClass)) {
+				logger.warn("The @HubProcess bean '" + this.beanName + "' implements ConflictAware, so its state has "
+						+ "no backup with durable = AUTO, and is lost if its node is killed. Set 'durable' to NONE to "
+						+ "accept that, or to CLUSTER if mergeState() tolerates changes that both instances contain");
+				return Durability.NONE;
+			}
+			return wanted;
 		}
 		if (wanted == Durability.CLUSTER || wanted == Durability.STORE) {
 			throw new HubConfigurationException(hub,

@@ -12,16 +12,22 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
 import io.processhub.engine.protocol.Frame;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.supervisor.StreamCall;
 import io.processhub.supervisor.StreamSource;
+import io.processhub.supervisor.handler.Publishers;
 
 /**
  * Manages the subscriptions to the processes of this node.
  */
 public final class Outlets {
+
+	private static final Log logger = LogFactory.getLog(Outlets.class);
 
 	/**
 	 * How long a subscriber may go without a heartbeat before it is considered lost.
@@ -37,6 +43,8 @@ public final class Outlets {
 	private final MemoryBudget memory;
 
 	private final Map<Key, Outlet> outlets = new ConcurrentHashMap<>();
+
+	private final Set<String> lossyMethods = ConcurrentHashMap.newKeySet();
 
 	private final Heartbeat heartbeat;
 
@@ -56,6 +64,12 @@ public final class Outlets {
 	 * @return the reply to the call, a serialized {@link StreamOpenReply}
 	 */
 	public Object open(StreamCall call, StreamSource source) {
+		if (source.overflow() == null && Publishers.dropsUnrequestedItems(source.publisher())
+				&& this.lossyMethods.add(call.messageName())) {
+			logger.warn(("Hub '%s': the streaming method %s returns a sink that silently drops items if a subscriber "
+					+ "is slow. Annotate the method with @OnOverflow")
+				.formatted(this.transport.hub(), call.messageName()));
+		}
 		Key key = new Key(call.member(), call.subscription());
 		Outlet outlet = new Outlet(this, this.transport, key, source, this.memory);
 		Outlet before = this.outlets.put(key, outlet);

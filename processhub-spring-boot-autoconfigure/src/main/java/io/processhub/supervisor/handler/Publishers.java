@@ -62,6 +62,15 @@ public final class Publishers {
 	}
 
 	/**
+	 * Return whether a publisher is one of Reactor's direct multicast sinks, which drop
+	 * the items that a subscriber has not requested. A sink behind operators is not
+	 * recognized, because an operator may buffer the items.
+	 */
+	public static boolean dropsUnrequestedItems(Flow.Publisher<?> publisher) {
+		return REACTIVE_STREAMS && Adapters.isDirectSink(publisher);
+	}
+
+	/**
 	 * Isolates the code that requires Reactive Streams on the class path.
 	 */
 	private static final class Adapters {
@@ -77,6 +86,12 @@ public final class Publishers {
 
 		static Object as(Class<?> type, Flow.Publisher<?> publisher) {
 			return adapter(type).fromPublisher(FlowAdapters.toPublisher(publisher));
+		}
+
+		static boolean isDirectSink(Flow.Publisher<?> publisher) {
+			// The class is not public
+			String name = FlowAdapters.toPublisher(publisher).getClass().getName();
+			return name.equals("reactor.core.publisher.SinkManyBestEffort");
 		}
 
 		private static ReactiveAdapter adapter(Class<?> type) {
