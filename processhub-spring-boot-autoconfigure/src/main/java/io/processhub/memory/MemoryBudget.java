@@ -23,6 +23,13 @@ import org.springframework.util.Assert;
  * <p>
  * Queues that tend to fill up together, such as those of one process type, use a
  * {@linkplain #share share} of the budget.
+ * <p>
+ * The reserve that a group must leave free is as large as its total backlog, but at most
+ * 1/32 of the budget. The replay buffers of all streams form one group.
+ * <p>
+ * While at most a quarter of the budget is in use, a queue that holds no more than its
+ * allowance accepts a message of any size. A single message can therefore be larger than
+ * the whole budget.
  */
 public final class MemoryBudget {
 

@@ -93,7 +93,9 @@ final class TypeLoad {
 	 * Dropping only expired calls is not enough. Under sustained overload, the next call
 	 * in a mailbox is always close to its deadline, so every reply would be late. A call
 	 * is therefore dropped shortly before its deadline if the type has a backlog and has
-	 * recently missed a deadline.
+	 * recently missed a deadline. The backlog must take longer than the remaining time of
+	 * the call, and that time must be less than a tenth of the timeout or less than twice
+	 * the expected duration of the handler.
 	 * @param handlerNanos the expected duration of the handler
 	 */
 	boolean isTooLate(Envelope call, long now, long handlerNanos) {
