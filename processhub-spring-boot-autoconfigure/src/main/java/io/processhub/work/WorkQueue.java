@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The FIFO task queue of a worker pool. Unparking a thread takes longer than handling
+ * The FIFO task queue of a thread pool. Unparking a thread takes longer than handling
  * most messages, so the queue avoids it where it can. One idle thread at a time, called
  * the searcher, {@linkplain AdaptiveSpinWait spins} for the next task before it parks. If
  * a thread must be unparked, the most recently parked one is chosen. Without these
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * A new task unparks a thread only if there is no searcher. A thread that stops searching
  * therefore polls once more, and unparks another thread if tasks remain.
  */
-final class WorkQueue extends LinkedTransferQueue<Runnable> {
+public final class WorkQueue extends LinkedTransferQueue<Runnable> {
 
 	private static final long serialVersionUID = 1L;
 

@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.time.HubScheduler;
 import io.processhub.work.LongRunningThreads;
 import io.processhub.work.VirtualWorkerPool;
+import io.processhub.work.WorkQueue;
 import io.processhub.work.WorkerPool;
 import io.processhub.work.WorkerThreads;
 
@@ -201,10 +201,14 @@ public final class HubExecutors implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Create a pool that prefers the most recently used thread. A store thread tends to
+	 * keep its connection, so this also keeps the caches of the database session warm.
+	 */
 	private static ExecutorService threads(int threads, String prefix) {
 		ThreadFactory factory = WorkerThreads.platform(prefix);
-		ThreadPoolExecutor pool = new ThreadPoolExecutor(threads, threads, 60, TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(), (worker) -> factory.newThread(() -> runUntilClosed(worker)));
+		ThreadPoolExecutor pool = new ThreadPoolExecutor(threads, threads, 60, TimeUnit.SECONDS, new WorkQueue(),
+				(worker) -> factory.newThread(() -> runUntilClosed(worker)));
 		// The queue is unbounded, so only a closed pool rejects tasks
 		pool.setRejectedExecutionHandler((task, closed) -> {
 			throw new ExecutorClosedException();
