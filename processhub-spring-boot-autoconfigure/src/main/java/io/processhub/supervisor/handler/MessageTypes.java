@@ -9,11 +9,13 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ConcurrentReferenceHashMap;
 
 import io.processhub.value.RenamedClasses;
 
@@ -21,6 +23,9 @@ import io.processhub.value.RenamedClasses;
  * Matches message classes with the parameter types of handler methods.
  */
 public final class MessageTypes {
+
+	private static final Map<ClassName, Class<?>> loadedClasses = new ConcurrentReferenceHashMap<>(16,
+			ConcurrentReferenceHashMap.ReferenceType.WEAK);
 
 	private MessageTypes() {
 	}
@@ -30,6 +35,9 @@ public final class MessageTypes {
 	 * means that the match is ambiguous.
 	 */
 	public static List<Class<?>> mostSpecific(Collection<Class<?>> types, Class<?> messageClass) {
+		if (types.contains(messageClass)) {
+			return List.of(messageClass);
+		}
 		List<Class<?>> fitting = types.stream().filter((type) -> type.isAssignableFrom(messageClass)).toList();
 		return fitting.stream()
 			.filter((type) -> fitting.stream().noneMatch((other) -> other != type && type.isAssignableFrom(other)))
@@ -53,7 +61,7 @@ public final class MessageTypes {
 	public static @Nullable Class<?> load(Collection<Class<?>> types, String name, @Nullable ClassLoader loader) {
 		try {
 			Class<?> renamed = RenamedClasses.findDeclared(name, types);
-			return (renamed != null) ? renamed : ClassUtils.forName(name, loader);
+			return (renamed != null) ? renamed : forName(name, loader);
 		}
 		catch (ClassNotFoundException | LinkageError ex) {
 			String shortName = ClassUtils.getShortName(name);
@@ -62,6 +70,19 @@ public final class MessageTypes {
 				.toList();
 			return (moved.size() == 1) ? moved.get(0) : RenamedClasses.search(name, types, loader);
 		}
+	}
+
+	private static Class<?> forName(String name, @Nullable ClassLoader loader) throws ClassNotFoundException {
+		if (loader == null) {
+			return ClassUtils.forName(name, null);
+		}
+		ClassName key = new ClassName(name, loader);
+		Class<?> type = loadedClasses.get(key);
+		if (type == null) {
+			type = ClassUtils.forName(name, loader);
+			loadedClasses.put(key, type);
+		}
+		return type;
 	}
 
 	/**
@@ -78,6 +99,9 @@ public final class MessageTypes {
 			.map((generic) -> ResolvableType.forType(resolveVariables(generic)))
 			.toArray(ResolvableType[]::new);
 		return (generics.length > 0) ? ResolvableType.forClassWithGenerics(resolved, generics).getType() : resolved;
+	}
+
+	private record ClassName(String name, ClassLoader loader) {
 	}
 
 }
