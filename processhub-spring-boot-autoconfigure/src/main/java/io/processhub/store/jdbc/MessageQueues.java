@@ -67,8 +67,9 @@ final class MessageQueues {
 	MessageQueues(JdbcTemplate jdbc, String table) {
 		this.product = SingletonSupplier.of(() -> StoreTemplate.product(jdbc));
 		this.readByArray = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()),
-				"SELECT M.* FROM UNNEST(?::TEXT[], ?::INT8[], ?::INT8[]) U (RECIPIENT, AFTER_ID, MAX_ROWS), LATERAL ("
-						+ SELECT + " FROM " + table + " WHERE PHASE = " + MessageRows.WAITING
+				"SELECT M.* FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[])) "
+						+ "U (RECIPIENT, AFTER_ID, MAX_ROWS), LATERAL (" + SELECT + " FROM " + table + " WHERE PHASE = "
+						+ MessageRows.WAITING
 						+ " AND HUB_ID = ? AND PROCESS_ID BETWEEN RECIPIENT AND RECIPIENT AND ID > AFTER_ID "
 						+ "ORDER BY PHASE, HUB_ID, PROCESS_ID, ID LIMIT MAX_ROWS) M");
 		this.selectBody = "SELECT BODY FROM " + table + " WHERE ID = ? AND BODY IS NOT NULL";

@@ -9,15 +9,14 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
-
 import javax.sql.DataSource;
 
 import org.apache.commons.logging.Log;
@@ -35,17 +34,13 @@ import io.processhub.store.KeyedMessages;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
+import io.processhub.store.jdbc.PostgresqlBatchStatements.Part;
 
 /**
  * Writes a batch of states or messages to PostgreSQL with a single statement. This class
  * covers the usual case only. {@link StateRows} and {@link MessageRows} handle very large
  * batches, replacements, transactions of the application, and rows that do not have the
  * expected epoch and revision.
- * <p>
- * The joins use {@code = ANY}, which rules out hash and merge joins, and the other
- * conditions are expressions that no index covers. Whatever the table statistics say, the
- * plan is therefore one primary key lookup per array element, which also locks the rows
- * in the order of the array.
  */
 final class PostgresqlBatches {
 
@@ -63,45 +58,6 @@ final class PostgresqlBatches {
 	 */
 	private static final int MAX_COMPLETED = 2048;
 
-	private static final String SAVE = """
-			UPDATE %1$sPROCESS P
-			SET STATE_VERSION = U.VERSION, STATE = U.STATE, BOOK = U.BOOK, REVISION = U.REVISION, CHANGED_AT = ?
-			FROM UNNEST(?::TEXT[], ?::INT8[], ?::INT8[], ?::INT8[], ?::INT8[], ?::INT8[], ?::BYTEA[], ?::BYTEA[])
-			U (ID, EPOCH, LOWEST, HIGHEST, REVISION, VERSION, STATE, BOOK)
-			WHERE P.PROCESS_ID = ANY (ARRAY[U.ID]) AND P.HUB_ID || '' = ? AND P.PHASE + 0 = %2$d
-			AND P.EPOCH - U.EPOCH = 0 AND P.REVISION BETWEEN U.LOWEST AND U.HIGHEST
-			RETURNING U.ID""";
-
-	private static final String REMOVE = """
-			HANDLED AS (SELECT * FROM UNNEST(?::TEXT[], ?::INT8[], ?::INT8[]) U (OWNER, ID, KEPT_UNTIL) WHERE %4$s),
-			DELETED AS (DELETE FROM %1$sMESSAGE
-			WHERE ID = ANY (ARRAY(SELECT ID FROM HANDLED WHERE KEPT_UNTIL IS NULL)) %5$s RETURNING ID),
-			KEPT AS (UPDATE %1$sMESSAGE M SET PHASE = %3$d, DUE_AT = H.KEPT_UNTIL, BODY = NULL, LAST_ERROR = NULL
-			FROM HANDLED H WHERE M.ID = ANY (ARRAY[H.ID]) AND H.KEPT_UNTIL IS NOT NULL %5$s RETURNING M.ID)""";
-
-	private static final String IF_UNHANDLED = "AND HUB_ID || '' = ? AND PHASE + 0 <> " + MessageRows.HANDLED;
-
-	private static final String ADD = """
-			INSERT INTO %1$sMESSAGE (HUB_ID, FORMAT, ATTEMPTS, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, SENT_AT)
-			SELECT ?, ?, 0, RECIPIENT, PHASE, DUE_AT, KEY, NAME, BODY, SENT_AT
-			FROM UNNEST(?::TEXT[], ?::TEXT[], ?::INT8[], ?::INT8[], ?::TEXT[], ?::TEXT[], ?::BYTEA[], ?::INT8[])
-			WITH ORDINALITY U (OWNER, RECIPIENT, PHASE, DUE_AT, KEY, NAME, BODY, SENT_AT, N)
-			WHERE %4$s ORDER BY N
-			ON CONFLICT (MESSAGE_KEY, HUB_ID) WHERE MESSAGE_KEY IS NOT NULL DO NOTHING""";
-
-	private static final String CANCEL = """
-			DELETE FROM %1$sMESSAGE
-			WHERE MESSAGE_KEY = ANY (ARRAY(SELECT KEY FROM UNNEST(?::TEXT[], ?::TEXT[]) U (OWNER, KEY) WHERE %4$s))
-			AND MESSAGE_KEY IS NOT NULL AND HUB_ID || '' = ? AND PHASE + 0 =\s""" + MessageRows.DELAYED;
-
-	private static final String IF_SAVED = "OWNER = ANY (ARRAY(SELECT ID FROM SAVED))";
-
-	/**
-	 * Makes the insert wait for the delete, because a commit may cancel a message and
-	 * reuse its idempotency key.
-	 */
-	private static final String AFTER_DELETE = " AND (SELECT COUNT(*) FROM DELETED) >= 0";
-
 	private final ReadCommittedTransactions transaction;
 
 	private final AcknowledgedSaves acknowledged;
@@ -114,15 +70,7 @@ final class PostgresqlBatches {
 
 	private final MessageQueues queues;
 
-	private final PostgresqlStatement save;
-
-	private final PostgresqlStatement saveWithMessages;
-
-	private final PostgresqlStatement complete;
-
-	private final PostgresqlStatement add;
-
-	private final PostgresqlStatement remove;
+	private final PostgresqlBatchStatements statements;
 
 	PostgresqlBatches(DataSource dataSource, ReadCommittedTransactions transaction, String prefix, MessageKeys keys,
 			AcknowledgedSaves acknowledged, Clock clock) {
@@ -132,26 +80,7 @@ final class PostgresqlBatches {
 		this.jdbc = new StoreTemplate(dataSource);
 		this.keys = keys;
 		this.queues = new MessageQueues(this.jdbc, prefix + "MESSAGE");
-		this.save = new PostgresqlStatement(dataSource, transaction.locks(), sql(SAVE, prefix, ""));
-		String send = "CANCELLED AS (%s), ADDED AS (%s RETURNING 1) SELECT ID, (SELECT COUNT(*) FROM ADDED) FROM SAVED"
-			.formatted(sql(CANCEL, prefix, IF_SAVED), sql(ADD, prefix, IF_SAVED + AFTER_DELETE));
-		this.saveWithMessages = new PostgresqlStatement(dataSource, transaction.locks(),
-				"WITH SAVED AS (%s), %s, %s".formatted(sql(SAVE, prefix, ""), sql(REMOVE, prefix, IF_SAVED), send));
-		this.complete = new PostgresqlStatement(dataSource, transaction.locks(),
-				"WITH %s, SAVED AS (SELECT ID::TEXT FROM DELETED UNION ALL SELECT ID::TEXT FROM KEPT), %s"
-					.formatted(sql(REMOVE, prefix, "TRUE", IF_UNHANDLED), send));
-		this.add = new PostgresqlStatement(dataSource, transaction.locks(), sql(ADD, prefix, "TRUE"));
-		this.remove = new PostgresqlStatement(dataSource, transaction.locks(),
-				"WITH " + sql(REMOVE, prefix, "TRUE") + " SELECT 1");
-	}
-
-	private static String sql(String template, String prefix, String condition) {
-		return sql(template, prefix, condition, "");
-	}
-
-	private static String sql(String template, String prefix, String condition, String rowCondition) {
-		return String.format(Locale.ROOT, template, prefix, JdbcProcessStore.RUNNING, MessageRows.HANDLED, condition,
-				rowCondition);
+		this.statements = new PostgresqlBatchStatements(dataSource, transaction.locks(), prefix);
 	}
 
 	/**
@@ -211,13 +140,11 @@ final class PostgresqlBatches {
 			.binaries(saves, (save) -> save.state().state())
 			.binaries(saves, (save) -> save.state().calls())
 			.value(hub);
-		boolean withMessages = commits.stream().anyMatch((commit) -> !commit.changes().isEmpty());
+		Set<Part> parts = EnumSet.of(Part.SAVE);
 		List<Owned<NewMessage>> sent = changes(commits, NewMessage.class);
-		if (withMessages) {
-			bindHandled(parameters, changes(commits, HandledMessage.class));
-			bindSent(parameters, hub, sent);
-		}
-		return commit(hub, withMessages ? this.saveWithMessages : this.save, parameters, commits.size(), sent, reader);
+		bindHandled(parts, parameters, null, changes(commits, HandledMessage.class));
+		bindSent(parts, parameters, hub, sent);
+		return commit(hub, this.statements.get(parts), parameters, commits.size(), sent, reader);
 	}
 
 	/**
@@ -236,15 +163,17 @@ final class PostgresqlBatches {
 				outcomes.add(new Owned<>(owner, each.outcome()));
 			}
 		}
-		if (!this.transaction.isPostgresql() || messages.size() > MAX_COMPLETED
+		if (!this.transaction.isPostgresql() || messages.isEmpty() || messages.size() > MAX_COMPLETED
 				|| messages.stream().anyMatch((each) -> each.epoch() != 0)
 				|| handled.stream().map(Owned::owner).distinct().count() < messages.size()
 				|| outcomes.stream().mapToLong((each) -> each.change().body().length).sum() > MAX_SIZE) {
 			return fallback.get();
 		}
-		ArrayParameters parameters = bindHandled(new ArrayParameters(), handled).value(hub).value(hub);
-		Set<String> completed = commit(hub, this.complete, bindSent(parameters, hub, outcomes), messages.size(),
-				outcomes, reader);
+		Set<Part> parts = EnumSet.of(Part.COMPLETE);
+		ArrayParameters parameters = new ArrayParameters();
+		bindHandled(parts, parameters, hub, handled);
+		bindSent(parts, parameters, hub, outcomes);
+		Set<String> completed = commit(hub, this.statements.get(parts), parameters, messages.size(), outcomes, reader);
 		return handled.stream().map((each) -> completed.contains(each.owner())).toList();
 	}
 
@@ -316,31 +245,62 @@ final class PostgresqlBatches {
 	 * Insert messages in the current transaction.
 	 */
 	void add(String hub, List<NewMessage> messages) {
-		if (this.add.execute(bindNew(new ArrayParameters(), hub, Owned.byNoProcess(messages))) < messages.size()) {
+		if (this.statements.get(EnumSet.of(Part.ADD))
+			.execute(bindNew(new ArrayParameters(), hub, Owned.byNoProcess(messages))) < messages.size()) {
 			this.keys.reportCollisions(this.jdbc, hub, messages);
 		}
 	}
 
 	void remove(List<HandledMessage> messages) {
-		this.transaction
-			.executeSingle(() -> this.remove.execute(bindHandled(new ArrayParameters(), Owned.byNoProcess(messages))));
-	}
-
-	private static ArrayParameters bindHandled(ArrayParameters parameters, List<Owned<HandledMessage>> changes) {
-		return parameters.texts(changes, Owned::owner)
-			.numbers(changes, (each) -> each.change().id())
-			.numbers(changes, (each) -> millis(each.change().keepKeyUntil()));
+		Set<Part> parts = EnumSet.noneOf(Part.class);
+		ArrayParameters parameters = new ArrayParameters();
+		bindHandled(parts, parameters, null, Owned.byNoProcess(messages));
+		if (!parts.isEmpty()) {
+			this.transaction.executeSingle(() -> this.statements.get(parts).execute(parameters));
+		}
 	}
 
 	/**
-	 * Bind the timeouts that messages cancel, and then the messages.
+	 * Add the parts that remove messages.
+	 * @param hub the hub for a statement with {@link Part#COMPLETE}, otherwise
+	 * {@code null}
 	 */
-	private static ArrayParameters bindSent(ArrayParameters parameters, String hub, List<Owned<NewMessage>> changes) {
+	private static void bindHandled(Set<Part> parts, ArrayParameters parameters, @Nullable String hub,
+			List<Owned<HandledMessage>> changes) {
+		for (Part part : List.of(Part.DELETE, Part.KEEP)) {
+			List<Owned<HandledMessage>> rows = changes.stream()
+				.filter((each) -> (each.change().keepKeyUntil() != null) == (part == Part.KEEP))
+				.toList();
+			if (rows.isEmpty()) {
+				continue;
+			}
+			parts.add(part);
+			parameters.texts(rows, Owned::owner).numbers(rows, (each) -> each.change().id());
+			if (part == Part.KEEP) {
+				parameters.numbers(rows, (each) -> millis(each.change().keepKeyUntil()));
+			}
+			if (hub != null) {
+				parameters.value(hub);
+			}
+		}
+	}
+
+	/**
+	 * Add the parts that cancel timeouts and insert messages.
+	 */
+	private static void bindSent(Set<Part> parts, ArrayParameters parameters, String hub,
+			List<Owned<NewMessage>> changes) {
 		List<Owned<NewMessage>> outcomes = changes.stream()
 			.filter((each) -> each.change().cancelledKey() != null)
 			.toList();
-		parameters.texts(outcomes, Owned::owner).texts(outcomes, (each) -> each.change().cancelledKey()).value(hub);
-		return bindNew(parameters, hub, changes);
+		if (!outcomes.isEmpty()) {
+			parts.add(Part.CANCEL);
+			parameters.texts(outcomes, Owned::owner).texts(outcomes, (each) -> each.change().cancelledKey()).value(hub);
+		}
+		if (!changes.isEmpty()) {
+			parts.add(Part.ADD);
+			bindNew(parameters, hub, changes);
+		}
 	}
 
 	private static ArrayParameters bindNew(ArrayParameters parameters, String hub, List<Owned<NewMessage>> changes) {

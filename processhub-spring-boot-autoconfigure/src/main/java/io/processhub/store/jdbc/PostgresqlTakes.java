@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-
 import javax.sql.DataSource;
 
 import io.processhub.store.StoredState;
@@ -24,7 +23,7 @@ import io.processhub.store.TakeResult;
  * {@link TakenRows} handles the whole batch. A partial commit would lose the information
  * which rows are new if the rest of the batch had to be retried.
  *
- * @see PostgresqlBatches
+ * @see PostgresqlBatchStatements
  */
 final class PostgresqlTakes {
 

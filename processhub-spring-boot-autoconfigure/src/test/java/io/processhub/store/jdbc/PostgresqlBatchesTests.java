@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
@@ -135,6 +137,44 @@ class PostgresqlBatchesTests {
 		this.store.messages()
 			.save(HUB, List.of(commit("a", 1, new HandledMessage(cancelled, null), message("timeout"))));
 		assertThat(waiting()).singleElement().satisfies((message) -> assertThat(message.id()).isGreaterThan(cancelled));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void everyCombinationOfChangesIsApplied(boolean withState) {
+		WorkflowMessageStore messages = (WorkflowMessageStore) this.store.messages();
+		String timeout = NewMessage.TIMEOUT_KEY_PREFIX + 1;
+		String outcome = NewMessage.OUTCOME_KEY_PREFIX + 1;
+		long revision = 0;
+		for (List<String> removed : List.of(List.of("deleted"), List.of("kept"), List.of("deleted", "kept"))) {
+			for (String sent : Arrays.asList(null, "sent", outcome)) {
+				this.jdbc.execute("DELETE FROM PROCESSHUB_MESSAGE");
+				messages.add(HUB, removed.stream().map(PostgresqlBatchesTests::message).toList());
+				messages.add(HUB,
+						List.of(new NewMessage("a", timeout, "Text", new byte[1], Instant.EPOCH, Instant.EPOCH)));
+				// Remove the receipts of the two commits above
+				this.jdbc.execute("DELETE FROM PROCESSHUB_MESSAGE WHERE MESSAGE_KEY LIKE 'processhub.commit:%'");
+				List<CompletedMessage> completed = waiting().stream()
+					.map((each) -> new CompletedMessage(
+							new HandledMessage(each.id(), "kept".equals(each.key()) ? Instant.EPOCH : null),
+							(sent != null && removed.get(0).equals(each.key())) ? message(sent) : null, "a", 0))
+					.toList();
+				MessageChange[] changes = completed.stream()
+					.flatMap((each) -> Stream.of(each.message(), each.outcome()))
+					.filter(Objects::nonNull)
+					.toArray(MessageChange[]::new);
+				assertThat(withState ? messages.save(HUB, List.of(commit("a", ++revision, changes)))
+						: messages.complete(HUB, completed))
+					.containsOnly(true);
+				assertThat(waiting()).extracting(StoredMessage::key).isEqualTo(Stream.ofNullable(sent).toList());
+				assertThat(this.jdbc.queryForList(
+						"SELECT MESSAGE_KEY FROM PROCESSHUB_MESSAGE WHERE PHASE <> 0 ORDER BY ID", String.class))
+					.isEqualTo(
+							Stream.of(removed.contains("kept") ? "kept" : null, outcome.equals(sent) ? null : timeout)
+								.filter(Objects::nonNull)
+								.toList());
+			}
+		}
 	}
 
 	@Test
