@@ -91,7 +91,7 @@ final class StateFields implements StateAccess {
 
 	/**
 	 * Find and validate the state fields of a process class.
-	 * @return the fields, or {@code null} if the class has none
+	 * @return the fields, or {@code null} if the class neither has nor drops any
 	 */
 	static @Nullable StateFields of(Class<?> userClass, String beanName, String hub, String... dropped) {
 		Map<String, Field> fields = new LinkedHashMap<>();
@@ -107,13 +107,13 @@ final class StateFields implements StateAccess {
 			field.setAccessible(true);
 			fields.put(FieldNames.all(field).get(0), field);
 		}
-		if (fields.isEmpty() && dropped.length > 0) {
+		if (dropped.length > 0 && HandoverAware.class.isAssignableFrom(userClass)) {
 			throw new HubConfigurationException(hub,
 					"The @HubProcess bean '%s' sets 'droppedFields', but has no @ProcessState fields."
 						.formatted(beanName),
 					"Remove 'droppedFields'. Only @ProcessState fields are kept when the class lacks them.");
 		}
-		return fields.isEmpty() ? null : new StateFields(userClass, fields, List.of(dropped));
+		return (fields.isEmpty() && dropped.length == 0) ? null : new StateFields(userClass, fields, List.of(dropped));
 	}
 
 	/**
@@ -271,7 +271,7 @@ final class StateFields implements StateAccess {
 		@Override
 		public void restoreState(Object state) {
 			// A StateUpgrade returns an instance of a class that has all the fields
-			boolean upgraded = StateFields.this.fields.values()
+			boolean upgraded = !(state instanceof NamedValues.Values) && StateFields.this.fields.values()
 				.stream()
 				.allMatch((field) -> field.getDeclaringClass().isInstance(state));
 			Map<?, ?> values = upgraded ? new Values(state).handoverState() : values(state);

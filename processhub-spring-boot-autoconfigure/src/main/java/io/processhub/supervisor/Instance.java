@@ -73,6 +73,12 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	private volatile boolean restored;
 
+	/**
+	 * The state that another release has saved, if the class has no state in this
+	 * release.
+	 */
+	private volatile @Nullable EncodedState unknownState;
+
 	private @Nullable List<InstanceTimer> timers;
 
 	private @Nullable InstanceLoop loop;
@@ -175,6 +181,15 @@ final class Instance implements ProcessContext, InstanceHandle {
 		synchronized (this.cell) {
 			return Integer.bitCount(++this.checks) == 1;
 		}
+	}
+
+	@Override
+	public @Nullable EncodedState unknownState() {
+		return this.unknownState;
+	}
+
+	void unknownState(EncodedState state) {
+		this.unknownState = state;
 	}
 
 	@Override

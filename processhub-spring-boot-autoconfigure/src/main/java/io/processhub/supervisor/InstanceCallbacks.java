@@ -69,6 +69,9 @@ final class InstanceCallbacks {
 				// A task queue loses no data if it starts without its state
 				instance.lacksState(state == null && TaskType.of(type) == null);
 			}
+			else if (state != null && state.encoding() != EncodedState.Encoding.BINARY) {
+				keepUnknownState(instance, type, state);
+			}
 			instance.cell().context.stateMonitor.forgetUnreadable(instance.id());
 			if (target instanceof ProcessLifecycle lifecycle) {
 				lifecycle.started(instance);
@@ -85,6 +88,21 @@ final class InstanceCallbacks {
 		catch (Throwable ex) {
 			restoreInterrupt(ex);
 			return ex;
+		}
+	}
+
+	private static void keepUnknownState(Instance instance, ProcessType type, EncodedState state) {
+		instance.unknownState(state);
+		synchronized (instance.cell()) {
+			// The state is written together with the reminders, and then survives a
+			// failover
+			instance.cell().persistence().onRemindersChanged();
+		}
+		SupervisorContext context = instance.cell().context;
+		if (context.typesWithUnknownState.add(type.name())) {
+			SupervisorContext.logger.warn(context.describe(instance.id(),
+					"it has saved state, but its class has no @ProcessState fields. The state is kept, in case another "
+							+ "release needs it. To delete the state, list its fields in droppedFields of @HubProcess"));
 		}
 	}
 
@@ -179,7 +197,7 @@ final class InstanceCallbacks {
 
 	static @Nullable EncodedState serializeTarget(Instance instance) {
 		Object state = state(instance);
-		return (state != null) ? serializer(instance).encode(state) : null;
+		return (state != null) ? serializer(instance).encode(state) : instance.unknownState();
 	}
 
 	/**

@@ -31,7 +31,7 @@ record StateCapture(@Nullable Snapshot snapshot, @Nullable Throwable failure) {
 	static StateCapture of(Instance instance, boolean readBack) {
 		try {
 			EncodedState state = InstanceCallbacks.serialize(instance);
-			if (readBack && state != null) {
+			if (readBack && state != null && instance.unknownState() == null) {
 				StateSerializer serializer = instance.cell().type().serializer(instance.cell().context.codec);
 				if (serializer.isVerifying()) {
 					serializer.verify(state, true);

@@ -97,6 +97,11 @@ final class SupervisorContext {
 	final Set<String> checkedTypes = ConcurrentHashMap.newKeySet();
 
 	/**
+	 * The process types without state for which saved state has been reported.
+	 */
+	final Set<String> typesWithUnknownState = ConcurrentHashMap.newKeySet();
+
+	/**
 	 * The backlog and the bulkhead of each process type, by type name.
 	 */
 	final Map<String, TypeLoad> loads = new ConcurrentHashMap<>();

@@ -5,7 +5,6 @@
 
 package io.processhub.context;
 
-import java.io.Serializable;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -114,9 +113,22 @@ class ChangedStateFieldsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "{\"title\":\"b\",\"name\":\"a\"} \n", "{\"name\":\"a\",\"title\":\"b\"} \n" })
-	void formerNameWinsOverTheCurrentOneWhoseValueIsKept(String json) {
+	void firstListedNameWinsAndTheOtherValueIsKept(String json) {
 		assertThat(resave(json, new Renamed())).isEqualTo("{\"name\":\"a\",\"title.superseded\":\"b\"} \n");
-		assertThat(resave(json, new Switched())).isEqualTo("{\"title\":\"a\",\"title.superseded\":\"b\"} \n");
+		assertThat(resave(json, new Switched())).isEqualTo("{\"title\":\"b\",\"name.superseded\":\"a\"} \n");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void decimalThatIsReadAsAnIntegerIsReportedOnce(boolean ownMapper, CapturedOutput output) {
+		this.codec = ownMapper ? new JacksonStoreCodec(new JsonMapper()) : this.codec;
+		resave("{\"sum\":{\"net\":1}} \n", new WithSum());
+		assertThat(output).doesNotContain("stored as a decimal");
+		assertThat(resave("{\"sum\":{\"net\":1.5}} \n", new WithSum())).contains("\"net\":1,");
+		resave("{\"sum\":{\"net\":2.5}} \n", new WithSum());
+		resave("{\"stock\":{\"LARGE\":0.5},\"@types\":{\"java.util.TreeMap\":[\"/stock\"]}}\r \n", new WithSum());
+		assertThat(output).containsOnlyOnce("$WithSum.sum.net is an integer")
+			.contains("$WithSum.stock[*] is an integer");
 	}
 
 	@ParameterizedTest
@@ -138,12 +150,6 @@ class ChangedStateFieldsTests {
 		assertThat(output).containsOnlyOnce("$Line has the property 'color'")
 			.contains("'weight'", "$Box has the property 'depth'")
 			.doesNotContain("retired", "gross");
-	}
-
-	@Test
-	void renamedFieldOfASerializableMessageIsReported(CapturedOutput output) {
-		HazelcastClusterCodec.create("hub", List.of(getClass().getPackageName()), null).check(Note.class);
-		assertThat(output).contains("$Note is sent with Java serialization");
 	}
 
 	@Test
@@ -176,7 +182,7 @@ class ChangedStateFieldsTests {
 			.withMessageContaining("shares the name 'name'");
 		assertThatExceptionOfType(HubConfigurationException.class).isThrownBy(() -> fields(Renamed.class, "name"))
 			.withMessageContaining("which 'droppedFields' lists");
-		assertThatExceptionOfType(HubConfigurationException.class).isThrownBy(() -> fields(Object.class, "name"))
+		assertThatExceptionOfType(HubConfigurationException.class).isThrownBy(() -> fields(HandoverAware.class, "name"))
 			.withMessageContaining("has no @ProcessState fields");
 	}
 
@@ -287,9 +293,6 @@ class ChangedStateFieldsTests {
 
 	@JsonIgnoreProperties("retired")
 	record Line(@FormerNames("item") String product, Size size) {
-	}
-
-	record Note(@FormerNames("text") String content) implements Serializable {
 	}
 
 	record Sum(int net) {

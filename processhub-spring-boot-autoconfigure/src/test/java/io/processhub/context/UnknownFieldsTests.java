@@ -83,6 +83,11 @@ class UnknownFieldsTests {
 	}
 
 	@Test
+	void classWithoutFieldsDropsOnlyTheListedOnes() {
+		assertThat(add(EmptyCounter.class)).isEqualTo("{\"calls\":1}");
+	}
+
+	@Test
 	void higherVersionKeepsUnknownFields() {
 		assertThat(add(VersionedCounter.class)).isEqualTo("{\"count\":2,\"calls\":1}");
 	}
@@ -151,6 +156,15 @@ class UnknownFieldsTests {
 
 	@HubProcess(value = "counter", onDemand = "counter", durable = Durability.STORE, stateVersion = 2)
 	static class VersionedCounter extends OldCounter {
+
+	}
+
+	@HubProcess(value = "counter", onDemand = "counter", durable = Durability.STORE, droppedFields = "count")
+	static class EmptyCounter {
+
+		@OnMessage
+		void add(Integer amount) {
+		}
 
 	}
 

@@ -5,7 +5,6 @@
 
 package io.processhub.store.jackson;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,11 +20,15 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.exc.InvalidFormatException;
 
 import org.springframework.util.ReflectionUtils;
 
+import io.processhub.annotation.FormerNames;
 import io.processhub.annotation.ProcessState;
 import io.processhub.store.NamedValues;
+import io.processhub.value.FieldNames;
+import io.processhub.value.StoredNames;
 
 /**
  * Deserializes a stored JSON document, either as a single value or as
@@ -45,11 +48,32 @@ record DocumentReader(StoredDocument document, TypeHints.@Nullable Node hints, O
 	private static final String SUPERSEDED = ".superseded";
 
 	/**
+	 * Read the document, and report a decimal that is read as an integer. Jackson has no
+	 * callback for that conversion, so the first attempt forbids it.
+	 */
+	@Nullable Object read(Type type, TruncationReporter truncations) {
+		try {
+			return new DocumentReader(this.document, this.hints,
+					this.reader.without(DeserializationFeature.ACCEPT_FLOAT_AS_INT), this.tokens)
+				.read(type);
+		}
+		catch (RuntimeException ex) {
+			InvalidFormatException conversion = TruncationReporter.findConversion(ex);
+			if (conversion == null) {
+				throw ex;
+			}
+			Object value = read(type);
+			truncations.report(type, conversion);
+			return value;
+		}
+	}
+
+	/**
 	 * Read the document. A document that is not marked as an object of
 	 * {@link NamedValues} may be the value of a single state object, written before the
 	 * process class had {@code @ProcessState} fields.
 	 */
-	@Nullable Object read(Type type) {
+	private @Nullable Object read(Type type) {
 		if (!(type instanceof NamedValues fields)) {
 			try (JsonParser parser = this.tokens.apply(this.reader)) {
 				return forType(this.reader, type).readValue(parser);
@@ -80,7 +104,7 @@ record DocumentReader(StoredDocument document, TypeHints.@Nullable Node hints, O
 			members.add(stored);
 			String name = fields.nameOf(stored);
 			Type part = (name != null) ? fields.types().get(name) : null;
-			if (name != null && part != null && isReplaceable(sources.get(name), fields)) {
+			if (name != null && part != null && takesPrecedence(stored, sources.get(name), name, fields)) {
 				sources.put(name, stored);
 				put(values, name, readPart(forType(parts, part), parser, name));
 			}
@@ -94,15 +118,27 @@ record DocumentReader(StoredDocument document, TypeHints.@Nullable Node hints, O
 	}
 
 	/**
-	 * Return whether a field may take the value of another member than the given one. A
-	 * document has two members for one field if it was saved by code that did not know of
-	 * the renaming. The former name then wins: either that code was older and has changed
-	 * the value, or it was newer and has begun with the initial value.
+	 * Return whether a member replaces another one as the value of a field. A document
+	 * has two members for one field if it was saved by code that did not know of the
+	 * renaming. The order of {@link FormerNames} decides. Unless it is listed, the
+	 * field's own name comes last, because its value has begun as the initial value.
 	 * @param source the member that has been read into the field, if any
+	 * @param written the name under which the field is written
 	 */
-	private static boolean isReplaceable(@Nullable String source, NamedValues fields) {
-		Field field = (source != null) ? ReflectionUtils.findField(fields.owner(), source) : null;
-		return source == null || (field != null && field.isAnnotationPresent(ProcessState.class));
+	private static boolean takesPrecedence(String member, @Nullable String source, String written, NamedValues fields) {
+		if (source == null) {
+			return true;
+		}
+		List<String> order = new ArrayList<>();
+		ReflectionUtils.doWithFields(fields.owner(), (field) -> {
+			order.addAll(StoredNames.listedBy(field.getAnnotation(FormerNames.class)));
+			FormerNamesModule.aliasesOf(field)
+				.stream()
+				.filter((name) -> !name.equals(field.getName()))
+				.forEach(order::add);
+			order.add(field.getName());
+		}, (field) -> field.isAnnotationPresent(ProcessState.class) && FieldNames.all(field).contains(written));
+		return order.indexOf(member) <= order.indexOf(source);
 	}
 
 	private Map<String, UnknownValue> unknown(List<String> members, Collection<String> read, NamedValues fields) {

@@ -50,6 +50,8 @@ final class ExactCodec implements StoreCodec, KeyModule.KeyCodec {
 
 	private final Map<Type, Root> roots = new ConcurrentHashMap<>();
 
+	private final TruncationReporter truncations = new TruncationReporter();
+
 	ExactCodec(NameableClasses allowed, Supplier<? extends Collection<? extends JacksonModule>> modules) {
 		this.mappers = new Mappers(allowed, modules, this);
 		this.plans = new Plans(this.mappers);
@@ -186,7 +188,7 @@ final class ExactCodec implements StoreCodec, KeyModule.KeyCodec {
 		if (hints == null || (type == Object.class && document.named())) {
 			ObjectReader reader = document.firstRelease() ? this.mappers.first().reader()
 					: this.mappers.reader(false, document.enumNames());
-			return new DocumentReader(document, null, reader, parsers).read(type);
+			return new DocumentReader(document, null, reader, parsers).read(type, this.truncations);
 		}
 		ObjectReader reader = this.mappers.reader(true, document.enumNames());
 		TypeHints.Node tree = TypeHints.parse(hints, this.mappers.current());
@@ -194,7 +196,7 @@ final class ExactCodec implements StoreCodec, KeyModule.KeyCodec {
 		try (JsonParser json = parsers.apply(reader)) {
 			TokenBuffer tokens = HintedParser.merge(json, split ? tree.withoutHint() : tree);
 			return new DocumentReader(document, tree, reader, (unused) -> tokens.asParser(json.objectReadContext()))
-				.read(type);
+				.read(type, this.truncations);
 		}
 	}
 

@@ -34,6 +34,8 @@ final class MapperCodec implements StoreCodec {
 
 	private final Map<Type, Integer> checks = new ConcurrentHashMap<>();
 
+	private final TruncationReporter truncations = new TruncationReporter();
+
 	MapperCodec(JsonMapper mapper) {
 		this.mapper = mapper.rebuild()
 			.addModule(new FormerNamesModule())
@@ -116,7 +118,7 @@ final class MapperCodec implements StoreCodec {
 		StoredDocument document = StoredDocument.parse(json);
 		return new DocumentReader(document, null, this.mapper.reader(),
 				(reader) -> reader.createParser(document.json()))
-			.read(type);
+			.read(type, this.truncations);
 	}
 
 	@Override

@@ -23,6 +23,14 @@ public interface InstanceHandle {
 	@Nullable EncodedState captureState();
 
 	/**
+	 * Return the state that an instance of a class without state keeps for another
+	 * release.
+	 */
+	default @Nullable EncodedState unknownState() {
+		return null;
+	}
+
+	/**
 	 * Check that a captured state can be read back. Must not be called under the monitor
 	 * of the cell.
 	 * @throws RuntimeException if the check fails

@@ -13,7 +13,8 @@ import io.processhub.state.Snapshot;
 /**
  * The persistence of {@link Durability#NONE}. The state moves with the process and
  * survives a restart, but is lost with its node. Only the reminders are written, whenever
- * they change.
+ * they change, together with any {@linkplain InstanceHandle#unknownState() unknown
+ * state}.
  */
 final class VolatilePersistence extends StatePersistence {
 
@@ -54,7 +55,7 @@ final class VolatilePersistence extends StatePersistence {
 		Snapshot snapshot;
 		synchronized (this.cell) {
 			this.remindersChanged = false;
-			snapshot = snapshot(null);
+			snapshot = snapshot(instance.unknownState());
 		}
 		this.cell.stateWriter().write(this.cell.id(), () -> this.cell.assignmentForWrites(false), snapshot);
 	}

@@ -1,0 +1,53 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine;
+
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import io.processhub.annotation.Durability;
+import io.processhub.state.PersistenceSettings;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.handler.MessageHandlers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the rollback of a deployment that gives a process class its first state
+ * field.
+ */
+class StatelessReleaseTests {
+
+	private final TestCluster cluster = new TestCluster();
+
+	@ParameterizedTest
+	@EnumSource
+	void stateSurvivesMovesAndAFailoverInAReleaseWithoutFields(Durability durability) {
+		UnaryOperator<ProcessType> withFields = (type) -> type
+			.withPersistence(new PersistenceSettings(durability, 2, this.cluster.form, Counter.class::cast));
+		this.cluster.typeChange = withFields;
+		Member deployed = this.cluster.join("m1");
+		String id = this.cluster.startOn(deployed);
+		long count = this.cluster.await(deployed.hub.<Long>call(id, "add"));
+		this.cluster.typeChange = (type) -> new ProcessType(type.name(), type.restart(), null, null, Object::new,
+				MessageHandlers.forAll((instance, message, context) -> "stateless"));
+		Member rolledBack = this.cluster.join("m2");
+		this.cluster.leave(deployed);
+		Member survivor = this.cluster.join("m3");
+		this.cluster.await(survivor.hub.move(id, rolledBack.hub.localNode().name()));
+		this.cluster.advance(Duration.ofSeconds(10));
+		this.cluster.kill(rolledBack);
+		assertThat(this.cluster.await(survivor.hub.<String>call(id, "add"))).isEqualTo("stateless");
+		this.cluster.typeChange = withFields;
+		Member redeployed = this.cluster.join("m4");
+		this.cluster.leave(survivor);
+		assertThat(this.cluster.await(redeployed.hub.<Long>call(id, "add"))).isEqualTo(count + 1);
+	}
+
+}
