@@ -8,7 +8,10 @@ package io.processhub.test;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -31,17 +34,34 @@ import io.processhub.supervisor.handler.ReactiveTypes;
 import io.processhub.value.StoredNames;
 
 /**
- * Describes the data that the process types and tasks of a hub store.
+ * Describes the data that the process types and tasks of each hub store.
  */
 final class HubSchemas {
 
 	private final ValueSchemas values;
 
-	HubSchemas(@Nullable StoreCodec codec) {
+	private final Map<SchemaNode, JsonStateSerializer> serializers = new IdentityHashMap<>();
+
+	private final List<SchemaNode> hubs = new ArrayList<>();
+
+	HubSchemas(@Nullable StoreCodec codec, Map<String, ? extends Collection<ProcessType>> typesByHub) {
 		this.values = new ValueSchemas(codec);
+		typesByHub.forEach((hub, types) -> this.hubs.add(describe(hub, types)));
 	}
 
-	SchemaNode of(String hub, Collection<ProcessType> types) {
+	List<SchemaNode> hubs() {
+		return this.hubs;
+	}
+
+	/**
+	 * Describe the data that the upgrade of a state reads from an earlier version.
+	 * @throws RuntimeException if the upgrade refuses the version
+	 */
+	SchemaNode readByUpgrade(SchemaNode state, int version) {
+		return new UpgradeProbe(Objects.requireNonNull(this.serializers.get(state)), version).run();
+	}
+
+	private SchemaNode describe(String hub, Collection<ProcessType> types) {
 		return new SchemaNode("hub", List.of(hub), "",
 				types.stream().filter((type) -> !type.isAlias()).map(this::describe).toList());
 	}
@@ -83,7 +103,9 @@ final class HubSchemas {
 		if (annotation != null && annotation.droppedFields().length > 0) {
 			parts.add(new SchemaNode("dropped", List.of(annotation.droppedFields()), ""));
 		}
-		children.add(new SchemaNode("state", List.of(), state.value(), parts));
+		SchemaNode described = new SchemaNode("state", List.of(), state.value(), parts);
+		this.serializers.put(described, json);
+		children.add(described);
 		if (json.argumentType() != Object.class) {
 			children.add(this.values.of(json.argumentType()).named("argument", List.of()));
 		}

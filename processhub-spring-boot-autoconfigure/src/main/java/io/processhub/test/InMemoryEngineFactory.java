@@ -45,7 +45,6 @@ import io.processhub.state.SnapshotFormat;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StoredProcess;
-import io.processhub.store.jackson.SchemaNode;
 import io.processhub.strategy.partition.Divergence;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler;
@@ -243,10 +242,9 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	/**
 	 * Describe the data that each hub stores.
 	 */
-	List<SchemaNode> schemas() {
+	HubSchemas schemas() {
 		Assert.state(this.messages != null, "The schema describes JSON; add spring-boot-starter-jackson");
-		HubSchemas schemas = new HubSchemas(this.messages.codec());
-		return this.declaredTypes.entrySet().stream().map((hub) -> schemas.of(hub.getKey(), hub.getValue())).toList();
+		return new HubSchemas(this.messages.codec(), this.declaredTypes);
 	}
 
 	TestFaults faults() {

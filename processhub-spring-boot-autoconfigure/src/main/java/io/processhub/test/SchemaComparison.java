@@ -29,18 +29,23 @@ final class SchemaComparison {
 
 	private static final Set<String> INTEGERS = Set.of("Byte", "Short", "Integer", "Long", "BigInteger");
 
+	private static final Set<String> DECIMALS = Set.of("Float", "Double", "BigDecimal");
+
 	private static final String CONVERT = "raise stateVersion and convert the state in a StateUpgrade bean, which this test must import";
 
 	private final List<String> problems = new ArrayList<>();
 
-	private SchemaComparison() {
+	private final HubSchemas schemas;
+
+	private SchemaComparison(HubSchemas schemas) {
+		this.schemas = schemas;
 	}
 
 	/**
 	 * Return a description of each harmful change, with its remedy.
 	 */
-	static List<String> compare(SchemaNode recorded, SchemaNode current) {
-		SchemaComparison comparison = new SchemaComparison();
+	static List<String> compare(SchemaNode recorded, SchemaNode current, HubSchemas schemas) {
+		SchemaComparison comparison = new SchemaComparison(schemas);
 		comparison.compare(recorded, current, "", Scope.OTHER);
 		return comparison.problems;
 	}
@@ -57,7 +62,10 @@ final class SchemaComparison {
 			return;
 		}
 		for (SchemaNode child : recorded.children()) {
-			if (!child.kind().equals("version") && !child.kind().equals("dropped")) {
+			if (child.kind().equals("dropped")) {
+				child.names().forEach((name) -> compareDropped(name, recorded, current, path));
+			}
+			else if (!child.kind().equals("version")) {
 				compareChild(child, current, pathOf(child, path), scope);
 			}
 		}
@@ -68,6 +76,25 @@ final class SchemaComparison {
 				.forEach((added) -> report(pathOf(added, path),
 						"is new, and nodes of the previous release would discard it",
 						"Raise stateVersion, or make it a @ProcessState field of the process"));
+		}
+	}
+
+	private void compareDropped(String name, SchemaNode recorded, SchemaNode current, String path) {
+		// A field that @JsonIgnoreProperties only hides from web responses is still
+		// stored
+		if (recorded.child("field", name).isPresent()) {
+			return;
+		}
+		if (current.child("field", name).isPresent()) {
+			report(path, "reuses the name of the dropped field '%s', whose values may still be stored".formatted(name),
+					"Give the new field another name");
+		}
+		else if (current.child("dropped", name).isEmpty()) {
+			report(path,
+					"does not reserve the name of the dropped field '%s', whose values may still be stored"
+						.formatted(name),
+					"Keep the name in "
+							+ (current.value().equals("fields") ? "droppedFields" : "@JsonIgnoreProperties"));
 		}
 	}
 
@@ -115,6 +142,48 @@ final class SchemaComparison {
 		else if (raised == 0 || current.child("upgrade").isEmpty()) {
 			compare(recorded, current, path, (raised == 0) ? Scope.STATE : Scope.VERSIONED_STATE);
 		}
+		else {
+			compareUpgrade(recorded, current, path);
+		}
+	}
+
+	private void compareUpgrade(SchemaNode recorded, SchemaNode current, String path) {
+		SchemaNode read;
+		try {
+			read = this.schemas.readByUpgrade(current, version(recorded));
+		}
+		catch (RuntimeException ex) {
+			report(path, "has a StateUpgrade that fails for version %d (%s)".formatted(version(recorded), ex),
+					"Add a conversion for that version");
+			return;
+		}
+		List<SchemaNode> children = new ArrayList<>(read.children());
+		current.child("dropped").ifPresent(children::add);
+		compareUpgraded(recorded, new SchemaNode(read.kind(), read.names(), read.value(), children), path);
+	}
+
+	/**
+	 * Report the data that an upgrade would silently discard. An upgrade may otherwise
+	 * choose any types, such as a string for an enum.
+	 */
+	private void compareUpgraded(SchemaNode recorded, SchemaNode read, String path) {
+		if (DECIMALS.contains(recorded.value()) && INTEGERS.contains(read.value())) {
+			report(path, "is read as an integer by the StateUpgrade", "Read it as a " + recorded.value());
+		}
+		for (SchemaNode child : recorded.children()) {
+			String written = child.names().isEmpty() ? "" : child.names().get(0);
+			Optional<SchemaNode> match = written.isEmpty() ? read.child(child.kind())
+					: read.child(child.kind(), written);
+			if (match.isPresent()) {
+				compareUpgraded(child, match.get(), pathOf(child, path));
+			}
+			else if (child.kind().equals("field") && read.value().equals("object")
+					&& read.child("dropped", written).isEmpty()) {
+				report(pathOf(child, path), "is not read by the StateUpgrade",
+						"Add the field to the class that the upgrade reads, or annotate that class with @JsonIgnoreProperties(\"%s\")"
+							.formatted(written));
+			}
+		}
 	}
 
 	private static int version(SchemaNode state) {
@@ -140,7 +209,9 @@ final class SchemaComparison {
 				"Keep the StateUpgrade bean, and import it into this test, for as long as older state exists";
 			case "subtype" -> (parent.value().equals("subtypes") ? rename
 					: "If it was renamed, restore its type id in @JsonSubTypes. ") + keep;
-			case "hub", "state", "argument" -> keep;
+			case "state" -> recorded.value().equals("fields")
+					? "To delete its values, list all its fields in droppedFields of @HubProcess" : keep;
+			case "hub", "argument" -> keep;
 			default -> rename + keep;
 		};
 	}

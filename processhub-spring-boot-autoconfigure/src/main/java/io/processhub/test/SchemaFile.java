@@ -38,8 +38,8 @@ record SchemaFile(Path path) {
 
 	private static final Pattern LINE = Pattern.compile("((?:  )*)([a-z-]+)(?: ([^=]+?))?(?: = (.+))?");
 
-	void verify(List<SchemaNode> hubs) {
-		SchemaNode current = root(hubs);
+	void verify(HubSchemas schemas) {
+		SchemaNode current = root(schemas.hubs());
 		List<String> lines = new ArrayList<>(List.of(HEADER));
 		format(current, "", lines);
 		try {
@@ -51,7 +51,7 @@ record SchemaFile(Path path) {
 			}
 			List<String> recorded = Files.readAllLines(this.path);
 			if (!recorded.equals(lines)) {
-				check(parse(recorded), current);
+				check(parse(recorded), current, schemas);
 				write(lines);
 				logger.warn("The stored schema has changed in a compatible way. Commit " + this.path);
 			}
@@ -61,8 +61,8 @@ record SchemaFile(Path path) {
 		}
 	}
 
-	private void check(SchemaNode recorded, SchemaNode current) {
-		List<String> problems = SchemaComparison.compare(recorded, current);
+	private void check(SchemaNode recorded, SchemaNode current, HubSchemas schemas) {
+		List<String> problems = SchemaComparison.compare(recorded, current, schemas);
 		if (!problems.isEmpty()) {
 			throw new AssertionError(("These changes would lose stored data, or make it unreadable:\n- %s\n"
 					+ "If no such data exists, accept the changes by deleting %s, which the next run creates again")

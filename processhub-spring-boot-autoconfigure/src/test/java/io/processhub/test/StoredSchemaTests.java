@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.ContextConfiguration;
+import org.springframework.util.Assert;
 
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.FormerNames;
@@ -134,6 +135,9 @@ class StoredSchemaTests {
 					field title | label    ; field label            ; is written as 'title'
 					version = 3            ; version = 4            ; Set stateVersion to 4
 					dropped fax            ; upgrade                ; Keep the StateUpgrade bean
+					field total = Long     ; dropped total          ; reuses the name of the dropped field 'total'
+					field count = Integer  ; dropped count          ; reuses the name of the dropped field 'count'
+					dropped fax            ; dropped fax | telex    ; Keep the name in droppedFields
 					cents = Long           ; cents = String         ; convert the state
 					wallet = in memory     ; wallet = stored        ; Keep durable = STORE
 					process wallet         ; process purse          ; @FormerNames("purse")
@@ -182,6 +186,18 @@ class StoredSchemaTests {
 		Path file = write(SCHEMA.replace("version = 3", "version = 1").replace("field total", "field sum"));
 		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> this.tester.verifyStoredSchema(file))
 			.withMessageContaining("droppedFields = \"sum\"");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', textBlock = """
+			0 ; euros = Long   ; StateUpgrade that fails for version 0
+			1 ; cents = Long   ; field cents is not read by the StateUpgrade
+			1 ; euros = Double ; field euros is read as an integer
+			""")
+	void upgradeThatDoesNotCoverTheRecordedVersionFails(int version, String field, String problem) throws IOException {
+		Path file = write(SCHEMA.replace("version = 2", "version = " + version).replace("cents = Long", field));
+		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> this.tester.verifyStoredSchema(file))
+			.withMessageContaining(problem);
 	}
 
 	@Test
@@ -322,7 +338,13 @@ class StoredSchemaTests {
 
 		@Override
 		public Wallet upgrade(EarlierState stored) {
-			return new Wallet();
+			Assert.state(stored.version() == 1, "Unknown version");
+			Wallet wallet = new Wallet();
+			wallet.cents = stored.as(Version1.class).euros() * 100;
+			return wallet;
+		}
+
+		record Version1(Long euros) {
 		}
 
 	}
