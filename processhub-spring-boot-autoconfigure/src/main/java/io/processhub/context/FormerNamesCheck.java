@@ -5,7 +5,6 @@
 
 package io.processhub.context;
 
-import java.io.Serializable;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -58,6 +57,7 @@ final class FormerNamesCheck {
 			}
 		}
 		DeclaredClasses.of(processes.types().values(), processes.states().values()).forEach(this::checkClass);
+		DeclaredClasses.of(processes.types().values(), List.of()).forEach(SerializableRenamingCheck::check);
 	}
 
 	private void checkProcessClass(Class<?> type) {
@@ -105,13 +105,6 @@ final class FormerNamesCheck {
 		}
 		StoredNames.all(type).forEach((name) -> claim("class", name, type.getName()));
 		checkFields(type);
-
-		if (StoredNames.isRenamed(type) && Serializable.class.isAssignableFrom(type)
-				&& !Enum.class.isAssignableFrom(type) && !type.isInterface()) {
-			logger.warn(
-					"The renamed class %s is Serializable, and Java serialization ignores @FormerNames, so calls between releases can fail. Remove Serializable in a deployment before the renaming"
-						.formatted(type.getName()));
-		}
 	}
 
 	private void checkFields(Class<?> type) {

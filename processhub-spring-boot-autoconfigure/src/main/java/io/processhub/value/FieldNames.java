@@ -55,6 +55,19 @@ public final class FieldNames {
 	}
 
 	/**
+	 * Return the current name of the field that is read under the given name.
+	 */
+	public static String current(Class<?> owner, String name) {
+		return RENAMED.get(owner)
+			.entrySet()
+			.stream()
+			.filter((field) -> field.getValue().contains(name))
+			.map(Map.Entry::getKey)
+			.findFirst()
+			.orElse(name);
+	}
+
+	/**
 	 * Return whether a class declares or inherits a field with former names.
 	 */
 	public static boolean hasRenamed(Class<?> type) {

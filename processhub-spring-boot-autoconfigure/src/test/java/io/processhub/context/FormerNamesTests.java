@@ -5,13 +5,16 @@
 
 package io.processhub.context;
 
+import java.io.Serializable;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,6 +22,8 @@ import org.mockito.AdditionalAnswers;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
 import io.processhub.ProcessHubOperations;
@@ -112,6 +117,44 @@ class FormerNamesTests {
 				.extracting(ProcessType::name)
 				.containsExactly("shop.Till");
 		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void renamingThatJavaSerializationCannotApplyIsReportedAtStartup(CapturedOutput output) {
+		this.runner.withUserConfiguration(Notebook.class)
+			.run((context) -> assertThat(output)
+				.contains("$Draft has former names, but no serialVersionUID", "$Note sends the renamed constants",
+						"$Page sends the renamed constants")
+				.doesNotContain("$Note has former names"));
+	}
+
+	@HubProcess("notebook")
+	static class Notebook {
+
+		@OnMessage
+		void add(Page page) {
+		}
+
+		record Page(Note note, Draft draft, EnumSet<Ink> inks) {
+		}
+
+		record Note(@FormerNames("color") Ink ink) implements Serializable {
+		}
+
+		@FormerNames("Sketch")
+		@SuppressWarnings("serial")
+		static class Draft implements Serializable {
+
+		}
+
+		enum Ink {
+
+			@FormerNames("NAVY")
+			BLUE
+
+		}
+
 	}
 
 	abstract static class Counter {

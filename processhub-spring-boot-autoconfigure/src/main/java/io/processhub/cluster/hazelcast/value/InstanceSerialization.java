@@ -9,6 +9,7 @@ import java.io.Externalizable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -136,6 +137,15 @@ final class InstanceSerialization {
 			.putInt(HeapData.TYPE_OFFSET, JAVA_SERIALIZABLE)
 			.put(HeapData.DATA_OFFSET, javaStream)
 			.array();
+	}
+
+	/**
+	 * Return the Java serialization stream within bytes that are in Hazelcast's format,
+	 * or {@code null} if they have another content.
+	 */
+	byte @Nullable [] javaStreamOf(byte[] bytes) {
+		return (this.plainJavaStreams && new HeapData(bytes).getType() == JAVA_SERIALIZABLE)
+				? Arrays.copyOfRange(bytes, HeapData.DATA_OFFSET, bytes.length) : null;
 	}
 
 	@Nullable JavaSerializationFilterConfig filter() {

@@ -89,11 +89,12 @@ final class JavaSerialization {
 	}
 
 	static Object read(byte[] bytes, List<@Nullable Object> embedded, AllowedClasses allowed, KnownClasses classes) {
-		try (Input input = new Input(bytes, embedded, allowed, classes)) {
+		try (Input input = new Input(new Source(bytes), embedded, allowed, classes)) {
 			return input.readObject();
 		}
 		catch (IOException | ClassNotFoundException ex) {
-			throw new IllegalArgumentException(ex);
+			throw (ex.getCause() instanceof UnreadableValueException missing) ? missing
+					: new IllegalArgumentException(ex);
 		}
 	}
 
@@ -163,6 +164,16 @@ final class JavaSerialization {
 		}
 
 		@Override
+		protected void writeClassDescriptor(ObjectStreamClass descriptor) throws IOException {
+			if (RenamedDescriptors.isRenamed(descriptor.forClass())) {
+				RenamedDescriptors.writeFormer(descriptor, this);
+			}
+			else {
+				super.writeClassDescriptor(descriptor);
+			}
+		}
+
+		@Override
 		protected void annotateClass(Class<?> type) {
 			if (!this.allowed.isListed(type.getName())) {
 				this.listed = false;
@@ -172,7 +183,25 @@ final class JavaSerialization {
 
 	}
 
+	private static final class Source extends ByteArrayInputStream {
+
+		Source(byte[] bytes) {
+			super(bytes);
+		}
+
+		int position() {
+			return this.pos;
+		}
+
+		byte[] bytes() {
+			return this.buf;
+		}
+
+	}
+
 	private static final class Input extends ObjectInputStream {
+
+		private final Source source;
 
 		private final List<@Nullable Object> embedded;
 
@@ -182,9 +211,10 @@ final class JavaSerialization {
 
 		private final List<Class<?>> exceptions = new ArrayList<>();
 
-		Input(byte[] bytes, List<@Nullable Object> embedded, AllowedClasses allowed, KnownClasses classes)
+		Input(Source source, List<@Nullable Object> embedded, AllowedClasses allowed, KnownClasses classes)
 				throws IOException {
-			super(new ByteArrayInputStream(bytes));
+			super(source);
+			this.source = source;
 			this.embedded = embedded;
 			this.allowed = allowed;
 			this.classes = classes;
@@ -192,9 +222,32 @@ final class JavaSerialization {
 		}
 
 		@Override
-		protected Class<?> resolveClass(ObjectStreamClass description) throws IOException {
+		protected ObjectStreamClass readClassDescriptor() throws IOException, ClassNotFoundException {
+			int offset = this.source.position();
+			ObjectStreamClass received = super.readClassDescriptor();
+			Class<?> type;
+			try {
+				type = resolveClass(received);
+			}
+			catch (ClassNotFoundException ex) {
+				// The stream skips an object of a missing class if its field was removed
+				// too
+				return received;
+			}
+			return RenamedDescriptors.isRenamed(type) ? RenamedDescriptors.toCurrent(received,
+					RenamedDescriptors.flagsAt(this.source.bytes(), offset), type) : received;
+		}
+
+		@Override
+		protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
 			String name = description.getName();
-			Class<?> type = name.equals(Placeholder.class.getName()) ? Placeholder.class : this.classes.named(name);
+			Class<?> type;
+			try {
+				type = name.equals(Placeholder.class.getName()) ? Placeholder.class : this.classes.named(name);
+			}
+			catch (UnreadableValueException ex) {
+				throw new ClassNotFoundException(name, ex);
+			}
 			// Also accept the superclasses of an allowed exception, which follow it in
 			// the stream
 			if (!this.allowed.isAllowed(type) && this.exceptions.stream().noneMatch(type::isAssignableFrom)) {

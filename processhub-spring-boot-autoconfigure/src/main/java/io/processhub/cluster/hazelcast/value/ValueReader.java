@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,28 @@ final class ValueReader {
 	}
 
 	private Object toObject(byte[] bytes) {
+		byte[] stream = this.serialization.javaStreamOf(bytes);
+		if (stream == null) {
+			return readByHazelcast(bytes);
+		}
+		try {
+			return this.serialization.initialize(Objects
+				.requireNonNull(JavaSerialization.read(stream, List.of(), this.context.allowed(), this.classes)));
+		}
+		catch (RuntimeException ex) {
+			// Hazelcast knows no former names, but reads proxies and has more class
+			// loaders
+			try {
+				return readByHazelcast(bytes);
+			}
+			catch (RuntimeException again) {
+				ex.addSuppressed(again);
+				throw ex;
+			}
+		}
+	}
+
+	private Object readByHazelcast(byte[] bytes) {
 		return ReceivedValueConverter.unshared(this.serialization.toObject(bytes, this.classes));
 	}
 

@@ -25,23 +25,18 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
 
 import io.processhub.ProcessReference;
 import io.processhub.cluster.hazelcast.value.InstanceSerialization.Serializer;
-import io.processhub.value.FieldNames;
 import io.processhub.value.SortedContainers;
 
 /**
  * Decides once per class how its objects are written.
  */
 final class ValueTypes {
-
-	private static final Log logger = LogFactory.getLog(ValueTypes.class);
 
 	private static final Set<Class<?>> SCALARS = Set.of(UUID.class, Class.class, Date.class, BigInteger.class,
 			BigDecimal.class, LocalDate.class, LocalTime.class, LocalDateTime.class, OffsetDateTime.class);
@@ -102,7 +97,6 @@ final class ValueTypes {
 		}
 		boolean compact = serializer == Serializer.COMPACT;
 		if (!compact && this.allowed.isSerializable(type)) {
-			warnIfFieldsAreRenamed(type);
 			return Form.JAVA;
 		}
 		if (ValueAdapter.of(type) != null) {
@@ -118,15 +112,6 @@ final class ValueTypes {
 			return SortedContainers.isSorted(type) ? Form.SORTED_VIEW : Form.LIBRARY_COLLECTION;
 		}
 		return (serializer == Serializer.BUILT_IN) ? Form.CONFIGURED : Form.REFUSED;
-	}
-
-	private static void warnIfFieldsAreRenamed(Class<?> type) {
-		if (FieldNames.hasRenamed(type)) {
-			logger
-				.warn(("%s is sent with Java serialization, which ignores @FormerNames, so a renamed field is lost between nodes "
-						+ "of different releases. Add the new field in one release, and remove the old one in the next")
-					.formatted(type.getName()));
-		}
 	}
 
 	private static @Nullable Form structuralForm(Class<?> type) {
