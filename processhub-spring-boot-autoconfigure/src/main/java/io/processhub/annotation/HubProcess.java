@@ -54,6 +54,15 @@ public @interface HubProcess {
 	String id() default "";
 
 	/**
+	 * Whether a static process of this type, which {@link #id()} or the configuration
+	 * declares, restarts with its state when a deployment has changed its argument or
+	 * other settings. By default, an existing process keeps its settings, and the hub
+	 * logs a warning.
+	 * @return whether static processes adopt changed settings
+	 */
+	boolean reconfigurable() default false;
+
+	/**
 	 * The class of the argument that processes of this type take, which must be
 	 * serializable.
 	 * <p>

@@ -177,6 +177,7 @@ public final class HubProcessScanner {
 			.withPersistence(new PersistenceSettings(durability, stateVersion(beanName, annotation, hub), null, fields,
 					this.projections.find(methods, annotation, hub), isAtomic(methods, annotation, hub)))
 			.withOnDemand(onDemand(methods, annotation, hub, durability, fields))
+			.withReconfigurable(annotation.reconfigurable())
 			.withLabels(labels(beanName, annotation, hub))
 			.withMaxConcurrency(maxConcurrency(beanName, annotation, hub));
 	}

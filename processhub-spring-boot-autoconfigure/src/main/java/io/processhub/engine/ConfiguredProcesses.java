@@ -41,6 +41,8 @@ final class ConfiguredProcesses {
 
 	private final BooleanSupplier up;
 
+	private final StaticProcessReconciler reconciler;
+
 	/**
 	 * The processes whose start must be retried. Each value is what
 	 * {@code Registry.removed(id)} returned when the start failed: the most recently
@@ -52,6 +54,7 @@ final class ConfiguredProcesses {
 	ConfiguredProcesses(HubParts hub, BooleanSupplier up) {
 		this.hub = hub;
 		this.up = up;
+		this.reconciler = new StaticProcessReconciler(hub);
 	}
 
 	/**
@@ -61,7 +64,16 @@ final class ConfiguredProcesses {
 	CompletionStage<Void> start() {
 		List<ProcessSpec> processes = this.hub.settings.processes().stream().filter(this::isForThisNode).toList();
 		this.hub.staticProcesses.check(processes, this.hub.settings.childMapping());
-		return start(processes, false);
+		return start(processes, false).thenRun(this::reconcile);
+	}
+
+	/**
+	 * Apply the changes that a deployment has made to the configured processes.
+	 */
+	void reconcile() {
+		if (this.up.getAsBoolean()) {
+			this.reconciler.run();
+		}
 	}
 
 	/**

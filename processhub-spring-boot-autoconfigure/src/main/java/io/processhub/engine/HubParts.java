@@ -357,7 +357,8 @@ final class HubParts {
 				placement.labels());
 		this.nodes = new Nodes(this.context, traits, ports.membership(),
 				SharedSettings.of(strategies.distribution(), strategies.redundancy(), ports.directory())
-					.with(types.values(), strategies.partitionTolerance().demandsQuorum()),
+					.with(types.values(), strategies.partitionTolerance().demandsQuorum())
+					.withStaticProcesses(settings.processes()),
 				strategies.distribution(), strategies.redundancy(), strategies.partitionTolerance(), this.requests,
 				listener);
 		this.memberList = strategies.partitionTolerance().usesMemberList() ? new MemberListUpdater(this.context,

@@ -174,6 +174,7 @@ final class NodeSession {
 				every(this.hub.settings.discoveryInterval(), () -> {
 					this.hub.nodes.announceAgain();
 					this.hub.trigger.sweep();
+					this.configured.reconcile();
 				});
 				every(this.hub.strategies.synchronization().syncInterval(), this.hub.synchronizer::publishDigests);
 				every(this.hub.settings.purgeInterval(), this.hub.registry::purgeTombstones);

@@ -128,6 +128,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 					.withPersistence(type.states())
 					.withOnDemand(type.onDemand())
 					.withLabels(type.labels())
+					.withReconfigurable(type.reconfigurable())
 					.withMaxConcurrency(type.maxConcurrency())));
 		PayloadCodec codec = HazelcastClusterCodec.create(settings.hubId(), this.deserializationAllowed,
 				this.classLoader);

@@ -22,8 +22,10 @@ import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.process.ProcessContext;
 import io.processhub.process.RoleAware;
 import io.processhub.store.ProcessStore;
 import io.processhub.test.InMemoryProcessStore;
@@ -80,6 +82,22 @@ class ChangedSettingsTests {
 	}
 
 	@Test
+	void reconfigurableProcessAdoptsAndStoresItsArgumentAfterAFullRestart() {
+		ApplicationContextRunner application = this.runner.withUserConfiguration(Feed.class);
+		ApplicationContextRunner configured = application.withPropertyValues(HUB + "processes[0].id=feed",
+				HUB + "processes[0].type=feed");
+		assertReply(configured.withPropertyValues(HUB + "processes[0].argument=a"), "a a");
+		assertReply(configured.withPropertyValues(HUB + "processes[0].argument=b"), "a b");
+		assertReply(application, "a b");
+	}
+
+	private static void assertReply(ApplicationContextRunner application, String reply) {
+		application.run((context) -> await().untilAsserted(() -> assertThat(
+				context.getBean(ProcessHubOperations.class).call("feed", "arguments", String.class).join())
+			.isEqualTo(reply)));
+	}
+
+	@Test
 	void hotSwapWithoutHandoverIsReportedForStateInMemory(CapturedOutput output) {
 		ApplicationContextRunner hotSwap = this.runner.withUserConfiguration(Account.class, Room.class)
 			.withPropertyValues(HUB + "migration.strategy=hot-swap");
@@ -123,6 +141,20 @@ class ChangedSettingsTests {
 
 	@HubProcess(value = "ticket", durable = Durability.STORE)
 	static class Ticket extends Room {
+
+	}
+
+	@HubProcess(value = "feed", durable = Durability.STORE, reconfigurable = true)
+	static class Feed {
+
+		@ProcessState
+		String first = "";
+
+		@OnMessage
+		String firstAndCurrentArgument(String question, ProcessContext context) {
+			this.first = this.first.isEmpty() ? String.valueOf(context.argument()) : this.first;
+			return this.first + " " + context.argument();
+		}
 
 	}
 

@@ -17,7 +17,7 @@ import io.processhub.process.ProcessLifecycle;
 /**
  * A process whose argument is bound from the configuration.
  */
-@HubProcess(value = "poller", argumentType = ConfiguredPoller.PollerSettings.class)
+@HubProcess(value = "poller", argumentType = ConfiguredPoller.PollerSettings.class, reconfigurable = true)
 class ConfiguredPoller implements ProcessLifecycle {
 
 	private PollerSettings settings;

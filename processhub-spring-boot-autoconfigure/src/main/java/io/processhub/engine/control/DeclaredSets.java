@@ -117,6 +117,15 @@ public final class DeclaredSets {
 			});
 	}
 
+	/**
+	 * Restart an existing process with its state and a new spec, whatever its tag.
+	 * @return whether the process has been restarted in time
+	 */
+	public CompletionStage<Boolean> restart(StoredSpec spec, Duration timeout) {
+		Reconciliation reconciliation = new Reconciliation("", List.of(spec), this.context.now() + timeout.toNanos());
+		return reconciliation.restart(List.of(spec)).thenApply((done) -> reconciliation.errors.isEmpty());
+	}
+
 	private ProcessSpec tagged(ProcessSpec spec, String tag) {
 		if (spec != null && spec.tag() != null && !spec.tag().equals(tag)) {
 			throw new InvalidProcessException(this.context.hubId(), spec.id(),

@@ -72,6 +72,11 @@ public final class Protocol {
 	 */
 	public static final int RESULTS = 10;
 
+	/**
+	 * The version from which nodes announce the ids of their static processes.
+	 */
+	public static final int STATIC_PROCESSES = 10;
+
 	private Protocol() {
 	}
 

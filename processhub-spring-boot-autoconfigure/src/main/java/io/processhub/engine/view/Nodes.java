@@ -247,6 +247,20 @@ public final class Nodes {
 	}
 
 	/**
+	 * Return the oldest node that declares each static process, by process id.
+	 */
+	public synchronized Map<String, HubNode> staticProcesses() {
+		Map<String, HubNode> oldest = new HashMap<>();
+		for (HubNode node : this.cluster.view().nodes()) {
+			this.known.getOrDefault(this.cluster.member(node.id()), this.self)
+				.sharedSettings()
+				.staticProcesses()
+				.forEach((id) -> oldest.putIfAbsent(id, node));
+		}
+		return oldest;
+	}
+
+	/**
 	 * Return whether a node was once present and has since departed.
 	 */
 	public synchronized boolean isDeparted(String nodeId) {

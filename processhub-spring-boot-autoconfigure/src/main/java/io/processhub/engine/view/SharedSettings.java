@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
 import io.processhub.cluster.Directory;
 import io.processhub.strategy.DistributionStrategy;
@@ -51,6 +52,11 @@ public record SharedSettings(Map<String, String> settings) {
 	 * The setting that marks a node with {@code store-quorum}.
 	 */
 	private static final String MEMBER_LIST = "member list";
+
+	/**
+	 * The prefix of the setting that marks a process id as static on a node.
+	 */
+	private static final String DECLARES = "declares ";
 
 	/**
 	 * Empty settings, used before the first view has been calculated.
@@ -126,11 +132,25 @@ public record SharedSettings(Map<String, String> settings) {
 		return this.settings.containsKey(MEMBER_LIST);
 	}
 
+	public SharedSettings withStaticProcesses(Collection<ProcessSpec> processes) {
+		Map<String, String> settings = new LinkedHashMap<>(this.settings);
+		processes.forEach((process) -> settings.put(DECLARES + process.id(), ""));
+		return new SharedSettings(settings);
+	}
+
+	Set<String> staticProcesses() {
+		return namesAfter(DECLARES);
+	}
+
 	Set<String> replicatedTypes() {
+		return namesAfter(REPLICATES);
+	}
+
+	private Set<String> namesAfter(String prefix) {
 		return this.settings.keySet()
 			.stream()
-			.filter((name) -> name.startsWith(REPLICATES))
-			.map((name) -> name.substring(REPLICATES.length()))
+			.filter((name) -> name.startsWith(prefix))
+			.map((name) -> name.substring(prefix.length()))
 			.collect(Collectors.toSet());
 	}
 
@@ -149,12 +169,13 @@ public record SharedSettings(Map<String, String> settings) {
 
 	/**
 	 * Describe the settings that differ on another node, except for those of process
-	 * types and the use of the member list.
+	 * types, static processes and the use of the member list.
 	 */
 	List<String> differences(SharedSettings other) {
 		return this.settings.entrySet()
 			.stream()
-			.filter((setting) -> !isOfTypes(setting.getKey()) && !setting.getKey().equals(MEMBER_LIST))
+			.filter((setting) -> !isOfTypes(setting.getKey()) && !setting.getKey().equals(MEMBER_LIST)
+					&& !setting.getKey().startsWith(DECLARES))
 			.filter((setting) -> !setting.getValue().equals(other.settings.get(setting.getKey())))
 			.map((setting) -> "%s is '%s' there and '%s' here".formatted(setting.getKey(),
 					other.settings.get(setting.getKey()), setting.getValue()))

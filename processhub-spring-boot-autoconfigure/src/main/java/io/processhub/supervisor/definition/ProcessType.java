@@ -48,11 +48,12 @@ import io.processhub.value.PeerVersions;
  * @param labels the labels that a node must have to run the processes
  * @param maxConcurrency how many handlers may run at once on this node, or 0 for no limit
  * @param names the current and former names, one of which is {@code name}
+ * @param reconfigurable whether static processes adopt changed settings
  */
 public record ProcessType(String name, RestartPolicy restart, @Nullable Duration shutdownTimeout, @Nullable String tag,
 		ErrorPolicy onError, InstanceFactory factory, MessageHandlers handlers, ProcessMonitor monitor,
 		boolean callerRuns, PersistenceSettings states, @Nullable OnDemand onDemand, List<String> labels,
-		int maxConcurrency, TypeNames names) {
+		int maxConcurrency, TypeNames names, boolean reconfigurable) {
 
 	/**
 	 * Create a type whose handlers run only on workers, and whose state does not survive
@@ -61,7 +62,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType(String name, RestartPolicy restart, @Nullable Duration shutdownTimeout, @Nullable String tag,
 			InstanceFactory factory, MessageHandlers handlers) {
 		this(name, restart, shutdownTimeout, tag, ErrorPolicy.REPLY, factory, handlers, ProcessMonitor.NONE, false,
-				PersistenceSettings.NONE, null, List.of(), 0, TypeNames.of(name, List.of()));
+				PersistenceSettings.NONE, null, List.of(), 0, TypeNames.of(name, List.of()), false);
 	}
 
 	/**
@@ -70,7 +71,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType withName(String name, TypeNames names) {
 		return new ProcessType(name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels,
-				this.maxConcurrency, names);
+				this.maxConcurrency, names, this.reconfigurable);
 	}
 
 	/**
@@ -91,13 +92,13 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType withErrorPolicy(ErrorPolicy onError) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels,
-				this.maxConcurrency, this.names);
+				this.maxConcurrency, this.names, this.reconfigurable);
 	}
 
 	public ProcessType withMonitor(ProcessMonitor monitor) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, monitor, this.callerRuns, this.states, this.onDemand, this.labels, this.maxConcurrency,
-				this.names);
+				this.names, this.reconfigurable);
 	}
 
 	/**
@@ -107,7 +108,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType withCallerRuns() {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, true, this.states, this.onDemand, this.labels, this.maxConcurrency,
-				this.names);
+				this.names, this.reconfigurable);
 	}
 
 	public ProcessType withDurability(Durability durability) {
@@ -136,13 +137,13 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType withPersistence(PersistenceSettings states) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, states, this.onDemand, this.labels, this.maxConcurrency,
-				this.names);
+				this.names, this.reconfigurable);
 	}
 
 	public ProcessType withOnDemand(@Nullable OnDemand onDemand) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, this.states, onDemand, this.labels, this.maxConcurrency,
-				this.names);
+				this.names, this.reconfigurable);
 	}
 
 	/**
@@ -151,7 +152,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType withLabels(List<String> labels) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, List.copyOf(labels),
-				this.maxConcurrency, this.names);
+				this.maxConcurrency, this.names, this.reconfigurable);
 	}
 
 	/**
@@ -162,7 +163,13 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType withMaxConcurrency(int maxConcurrency) {
 		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
 				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels, maxConcurrency,
-				this.names);
+				this.names, this.reconfigurable);
+	}
+
+	public ProcessType withReconfigurable(boolean reconfigurable) {
+		return new ProcessType(this.name, this.restart, this.shutdownTimeout, this.tag, this.onError, this.factory,
+				this.handlers, this.monitor, this.callerRuns, this.states, this.onDemand, this.labels,
+				this.maxConcurrency, this.names, reconfigurable);
 	}
 
 	/**
