@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.processhub.annotation.Durability;
+import io.processhub.process.When;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandlers;
@@ -36,7 +37,11 @@ class StatelessReleaseTests {
 		String id = this.cluster.startOn(deployed);
 		long count = this.cluster.await(deployed.hub.<Long>call(id, "add"));
 		this.cluster.typeChange = (type) -> new ProcessType(type.name(), type.restart(), null, null, Object::new,
-				MessageHandlers.forAll((instance, message, context) -> "stateless"));
+				MessageHandlers.forAll((instance, message, context) -> {
+					// Saving a reminder replaces the last checkpoint
+					context.remind("daily", When.every(Duration.ofDays(1)), "add");
+					return "stateless";
+				}));
 		Member rolledBack = this.cluster.join("m2");
 		this.cluster.leave(deployed);
 		Member survivor = this.cluster.join("m3");
