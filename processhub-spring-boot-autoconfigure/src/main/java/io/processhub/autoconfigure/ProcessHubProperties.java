@@ -22,8 +22,9 @@ import org.springframework.util.unit.DataSize;
  *
  * @param enabled Whether to create hubs. Set it to false in tests that need none.
  * @param nodeName Readable name of this node, on which the placement of processes is
- * based. It must be unique and stay the same after a restart. By default the address of
- * the node in the cluster.
+ * based. It must be unique. Pinned processes, and quorums other than "store-quorum", also
+ * need a name that stays the same after a restart. By default the address of the node in
+ * the cluster.
  * @param acceptProcesses When this node starts to accept processes: once its hubs have
  * started, or once the application is ready. Until then it can start and call processes
  * on other nodes.
