@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.value.StoredNames;
+
 /**
  * The reason why a {@linkplain ProcessContext#request(String, Object) request} has no
  * reply. Immutable.
@@ -74,6 +76,15 @@ public final class RequestFailure {
 	}
 
 	/**
+	 * Return a copy of this failure whose {@linkplain #isOutcomeUnknown() outcome is
+	 * unknown}.
+	 * @return the copy
+	 */
+	public RequestFailure withUnknownOutcome() {
+		return new RequestFailure(this.exceptionTypes, this.message, this.attempts, true, this.cancelled);
+	}
+
+	/**
 	 * Return whether the request has been cancelled, either
 	 * {@linkplain ProcessContext#cancelRequest explicitly} or
 	 * {@linkplain RequestOptions#cancelOnTimeout() by its timeout}.
@@ -86,8 +97,9 @@ public final class RequestFailure {
 
 	/**
 	 * Return whether the request may have succeeded, or may still succeed. That is the
-	 * case after a timeout, after the request has been deleted, if an attempt had begun
-	 * before a cancellation, and if the reply cannot be stored.
+	 * case after a timeout of the request or of its last attempt, after the request has
+	 * been deleted, if an attempt had begun before a cancellation, and if the reply
+	 * cannot be stored.
 	 * @return {@code false} if the last attempt has thrown an exception, or if the
 	 * request was cancelled before its first attempt
 	 */
@@ -97,18 +109,17 @@ public final class RequestFailure {
 
 	/**
 	 * Return whether the exception of the last attempt, or one of its causes, is an
-	 * instance of the given class.
+	 * instance of the given class. The former names of a renamed class match too.
 	 * @param type the exception class
 	 * @return whether the class matches
 	 */
 	public boolean isCausedBy(Class<? extends Throwable> type) {
-		return this.exceptionTypes.contains(type.getName());
+		return StoredNames.all(type).stream().anyMatch(this.exceptionTypes::contains);
 	}
 
 	/**
 	 * Return the class name of the exception of the last attempt.
-	 * @return the name, or {@code null} if the outcome is unknown or the request was
-	 * cancelled
+	 * @return the name, or {@code null} if the request has ended without an exception
 	 */
 	public @Nullable String exceptionType() {
 		return this.exceptionTypes.isEmpty() ? null : this.exceptionTypes.get(0);
@@ -125,7 +136,7 @@ public final class RequestFailure {
 
 	/**
 	 * Return the number of failed attempts.
-	 * @return the number, or 0 if the outcome is unknown or the request was cancelled
+	 * @return the number, or 0 if the request has ended without an exception
 	 */
 	public int attempts() {
 		return this.attempts;

@@ -37,9 +37,11 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.process.RequestFailure;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.WorkflowProcessStore;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.handler.RedeliveryPolicy;
 import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ProcessHubTestAutoConfiguration;
 import io.processhub.value.StoredNames;
@@ -106,6 +108,17 @@ class FormerNamesTests {
 	}
 
 	@Test
+	void renamedExceptionIsRecognizedByBothReleases() {
+		assertThat(failureOf(new DeclinedException()).isCausedBy(RefusedException.class)).isTrue();
+		assertThat(failureOf(new RefusedException()).isCausedBy(DeclinedException.class)).isTrue();
+		assertThat(failureOf(new RefusedException()).exceptionType()).isEqualTo(RefusedException.class.getName());
+	}
+
+	private static RequestFailure failureOf(Exception error) {
+		return RequestFailure.of(RedeliveryPolicy.exceptionNames(error), "", 1);
+	}
+
+	@Test
 	void renamedProcessClassKeepsItsDefaultTypeAndItsNestedClasses() {
 		assertThat(StoredNames.of(Moved.Nested[][].class)).isEqualTo("[[Lcom.example.Shop$Till$Open;");
 		assertThat(StoredNames.of(RenamedCart.class)).isEqualTo(RenamedCart.class.getName());
@@ -154,6 +167,17 @@ class FormerNamesTests {
 			BLUE
 
 		}
+
+	}
+
+	@SuppressWarnings("serial")
+	static class DeclinedException extends RuntimeException {
+
+	}
+
+	@SuppressWarnings("serial")
+	@FormerNames("DeclinedException")
+	static class RefusedException extends RuntimeException {
 
 	}
 

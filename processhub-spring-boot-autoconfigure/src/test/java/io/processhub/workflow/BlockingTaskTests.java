@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -39,9 +40,16 @@ import io.processhub.MessageInfo;
 import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
 import io.processhub.ProcessHubOperations;
+import io.processhub.annotation.Durability;
+import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.HubTask;
+import io.processhub.annotation.OnFailure;
+import io.processhub.annotation.OnMessage;
+import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.process.ProcessContext;
+import io.processhub.process.RequestFailure;
 import io.processhub.process.TaskContext;
 import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTestAutoConfiguration;
@@ -112,6 +120,23 @@ class BlockingTaskTests {
 		runIntoTimeout(new Export("a", 0));
 		assertTimedOut();
 		assertThat(this.database.ledger("a")).isEmpty();
+	}
+
+	@Test
+	void timeoutOfTheLastAttemptIsAnUnknownOutcome() throws Exception {
+		CompletableFuture<RequestFailure> reported = new CompletableFuture<>();
+		this.context.register(Requester.class);
+		this.context.registerBean(Report.class, () -> new Report(reported));
+		start(TransactionSetup.H2_JDBC);
+		this.steps.on("a", (run) -> {
+			this.begun.release();
+			this.gate.get();
+		});
+		this.hub.call("requester-1", new Export("a", 0)).join();
+		this.begun.acquire();
+		this.time.advanceWithoutWaiting(TIMEOUT);
+		assertThat(reported.get().isOutcomeUnknown()).isTrue();
+		assertThat(reported.get().isCausedBy(TimeoutException.class)).isTrue();
 	}
 
 	@Test
@@ -202,6 +227,31 @@ class BlockingTaskTests {
 	}
 
 	record Export(String name, int tenant) {
+	}
+
+	record Report(CompletableFuture<RequestFailure> failure) {
+	}
+
+	@HubProcess(onDemand = "requester-*", durable = Durability.STORE)
+	static class Requester {
+
+		@ProcessState
+		int requests;
+
+		@Autowired
+		private Report report;
+
+		@OnMessage
+		void export(Export export, ProcessContext context) {
+			this.requests++;
+			context.request(export);
+		}
+
+		@OnFailure
+		void failed(Export export, RequestFailure failure) {
+			this.report.failure().complete(failure);
+		}
+
 	}
 
 	static class Exports {

@@ -80,7 +80,7 @@ public final class ProcessResults {
 	}
 
 	private static ProcessResult failureOf(Throwable error) {
-		return new ProcessResult(true, RedeliveryPolicy.exceptionTypes(error).map(Class::getName).toList(),
+		return new ProcessResult(true, RedeliveryPolicy.exceptionNames(error),
 				MessageTable.toStorable(ErrorText.message(error)));
 	}
 

@@ -250,8 +250,7 @@ public final class ReceivedMessage implements DurableMessage {
 			return document().toOutcome(kind, WorkflowHeader.Result.unknown(ErrorText.message(error)));
 		}
 		return document().toOutcome(kind,
-				new WorkflowHeader.Result(RedeliveryPolicy.exceptionTypes(error).map(Class::getName).toList(),
-						ErrorText.message(error), attempt()));
+				new WorkflowHeader.Result(RedeliveryPolicy.exceptionNames(error), ErrorText.message(error), attempt()));
 	}
 
 	@Override

@@ -155,9 +155,11 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 		}
 
 		RequestFailure toFailure() {
-			return (this.types.isEmpty() || UNKNOWN_OUTCOMES.contains(this.types.get(0)))
-					? RequestFailure.outcomeUnknown(this.text)
-					: RequestFailure.of(this.types, this.text, this.attempts);
+			if (this.types.isEmpty() || UNKNOWN_OUTCOMES.contains(this.types.get(0))) {
+				return RequestFailure.outcomeUnknown(this.text);
+			}
+			RequestFailure failure = RequestFailure.of(this.types, this.text, this.attempts);
+			return failure.isCausedBy(AttemptTimeoutException.class) ? failure.withUnknownOutcome() : failure;
 		}
 	}
 }

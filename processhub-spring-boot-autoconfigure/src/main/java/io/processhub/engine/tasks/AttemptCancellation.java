@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.engine.messages.AttemptTimeoutException;
 import io.processhub.engine.support.HubContext;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.HubScheduler.Cancellable;
@@ -85,8 +86,7 @@ final class AttemptCancellation {
 		if (timeout != null && this.timer == null && !isCancelled()) {
 			this.resumedAt = this.context.now();
 			this.timer = this.context.later(Duration.ofNanos(Math.max(0, timeout.toNanos() - this.elapsed)),
-					() -> cancel(withStack(new TimeoutException("The task '%s' has exceeded its timeout of %d ms"
-						.formatted(this.type.name(), timeout.toMillis())))));
+					() -> cancel(withStack(new AttemptTimeoutException(this.type.name(), timeout))));
 		}
 	}
 

@@ -22,6 +22,7 @@ import org.springframework.util.Assert;
 import io.processhub.annotation.Redelivery;
 import io.processhub.store.MessagePolicy;
 import io.processhub.time.Durations;
+import io.processhub.value.StoredNames;
 
 /**
  * The settings of a {@link Redelivery} annotation. A value of 0 or {@code null} stands
@@ -90,10 +91,22 @@ public record RedeliveryPolicy(int maxAttempts, @Nullable Duration initialDelay,
 	}
 
 	/**
+	 * Return the class names to store for an exception, beginning with its current name.
+	 * A renamed class is listed under its former names too, so that the previous release
+	 * of the application recognizes the exception.
+	 */
+	public static List<String> exceptionNames(Throwable error) {
+		return exceptionTypes(error)
+			.flatMap((type) -> Stream.concat(Stream.of(type.getName()), StoredNames.all(type).stream()))
+			.distinct()
+			.toList();
+	}
+
+	/**
 	 * Return the classes and superclasses of an exception and its causes, beginning with
 	 * the class of the exception.
 	 */
-	public static Stream<Class<?>> exceptionTypes(Throwable error) {
+	private static Stream<Class<?>> exceptionTypes(Throwable error) {
 		Set<Class<?>> types = new LinkedHashSet<>();
 		Throwable cause = error;
 		for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
