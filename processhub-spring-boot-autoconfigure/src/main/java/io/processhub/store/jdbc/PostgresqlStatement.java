@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
@@ -48,7 +49,11 @@ final class PostgresqlStatement {
 
 	private final @Nullable LockTimeouts locks;
 
-	private volatile @Nullable String settings;
+	/**
+	 * The driver finds a prepared statement by its text. A reused {@code String} is not
+	 * copied, hashed and compared again for each execution.
+	 */
+	private final Map<Variant, Text> texts = new ConcurrentHashMap<>();
 
 	PostgresqlStatement(DataSource dataSource, String sql) {
 		this(dataSource, null, sql);
@@ -81,17 +86,17 @@ final class PostgresqlStatement {
 	int query(ArrayParameters parameters, @Nullable RowCallbackHandler handler, @Nullable Query next) {
 		Connection connection = DataSourceUtils.getConnection(this.dataSource);
 		try {
-			String settings = settings(connection) + this.compression.setting(connection, parameters);
+			Text text = text(connection, new Variant((this.locks != null) ? this.locks.timeout() : null,
+					this.compression.setting(connection, parameters), (next != null) ? next.statement().sql : null));
 			// With some options, the driver confuses the columns of two queries. Those
 			// options also rule out auto-commit
 			boolean separate = handler != null && !connection.getAutoCommit();
 			if (separate) {
-				this.jdbc.execute(settings);
+				this.jdbc.execute(text.settings());
 			}
 			int count;
 			Query appended = separate ? null : next;
-			try (PreparedStatement statement = connection.prepareStatement((separate ? "" : settings + "; ") + this.sql
-					+ ((appended != null) ? "; " + appended.statement().sql : ""))) {
+			try (PreparedStatement statement = connection.prepareStatement(separate ? this.sql : text.combined())) {
 				((appended != null) ? parameters.followedBy(appended.parameters()) : parameters).bind(statement);
 				statement.execute();
 				if ((separate || statement.getMoreResults()) && handler != null) {
@@ -141,24 +146,41 @@ final class PostgresqlStatement {
 		}
 	}
 
-	private String settings(Connection connection) throws SQLException {
-		String text = this.settings;
+	private Text text(Connection connection, Variant variant) throws SQLException {
+		Text text = this.texts.get(variant);
 		if (text == null) {
-			Map<String, Object> values = new TreeMap<>(Map.of("enable_seqscan", "off", "enable_sort", "off", "jit",
-					"off", "plan_cache_mode", "force_generic_plan", "idle_in_transaction_session_timeout",
-					ReadCommittedTransactions.idleMillis(connection)));
-			int timeout = StoreTemplate.timeoutSeconds(connection);
-			if (timeout > 0) {
-				values.put("statement_timeout", timeout + "s");
-			}
-			text = values.entrySet()
-				.stream()
-				.map((setting) -> "SET_CONFIG('%s', '%s', TRUE)".formatted(setting.getKey(), setting.getValue()))
-				.collect(Collectors.joining(", ", "SELECT ", ""));
-			this.settings = text;
+			String settings = settings(connection, variant.lockTimeout()) + variant.compression();
+			text = new Text(settings,
+					settings + "; " + this.sql + ((variant.nextSql() != null) ? "; " + variant.nextSql() : ""));
+			this.texts.put(variant, text);
 		}
-		return (this.locks != null) ? text + ", SET_CONFIG('lock_timeout', '" + this.locks.timeout() + "', TRUE)"
-				: text;
+		return text;
+	}
+
+	private static String settings(Connection connection, @Nullable Integer lockTimeout) throws SQLException {
+		Map<String, Object> values = new TreeMap<>(Map.of("enable_seqscan", "off", "enable_sort", "off", "jit", "off",
+				"plan_cache_mode", "force_generic_plan", "idle_in_transaction_session_timeout",
+				ReadCommittedTransactions.idleMillis(connection)));
+		int timeout = StoreTemplate.timeoutSeconds(connection);
+		if (timeout > 0) {
+			values.put("statement_timeout", timeout + "s");
+		}
+		if (lockTimeout != null) {
+			values.put("lock_timeout", lockTimeout);
+		}
+		return values.entrySet()
+			.stream()
+			.map((setting) -> "SET_CONFIG('%s', '%s', TRUE)".formatted(setting.getKey(), setting.getValue()))
+			.collect(Collectors.joining(", ", "SELECT ", ""));
+	}
+
+	/**
+	 * The parts of the text that differ between executions. Each has only a few values.
+	 */
+	private record Variant(@Nullable Integer lockTimeout, String compression, @Nullable String nextSql) {
+	}
+
+	private record Text(String settings, String combined) {
 	}
 
 	/**
