@@ -33,6 +33,7 @@ import io.processhub.engine.routing.ProcessCreator;
 import io.processhub.engine.rows.PassivatedProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
+import io.processhub.time.HubScheduler.Cancellable;
 
 /**
  * Starts processes that receive a message while they do not exist or are passivated.
@@ -110,8 +111,9 @@ public final class BatchingProcessCreator implements ProcessCreator {
 			this.batchesInFlight++;
 		}
 		AtomicBoolean released = new AtomicBoolean();
-		this.context.later(SLOW_BATCH_THRESHOLD, () -> releaseBatch(released));
+		Cancellable slow = this.context.later(SLOW_BATCH_THRESHOLD, () -> releaseBatch(released));
 		start(batch).whenComplete((started, failure) -> {
+			slow.cancel();
 			if (failure != null) {
 				batch.values().forEach((pending) -> pending.done().completeExceptionally(FailureCode.unwrap(failure)));
 			}

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -22,11 +23,13 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.StopResult;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
+import io.processhub.engine.database.BatchSender;
 import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.support.HubContext;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.SleepRequest;
+import io.processhub.store.StoredProcess;
 import io.processhub.store.StoredState;
 import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.definition.ProcessType;
@@ -52,6 +55,8 @@ public final class PassivatedProcesses {
 
 	private final StoredSpecSerializer specs;
 
+	private final BatchSender<String, StoredProcess> lookups;
+
 	private final boolean used;
 
 	/**
@@ -64,6 +69,7 @@ public final class PassivatedProcesses {
 		this.types = types;
 		this.store = store;
 		this.specs = new StoredSpecSerializer(types);
+		this.lookups = store.combiningSender(RequestKind.READ, (id) -> id, StoredProcess::id);
 		this.used = store.isUsed() && types.values().stream().anyMatch(PassivatedProcesses::isStoredWhenIdle);
 	}
 
@@ -117,7 +123,8 @@ public final class PassivatedProcesses {
 	public CompletionStage<List<StoredSpec>> find(Collection<String> ids) {
 		List<String> wanted = this.used ? ids.stream().filter(this::mayPassivate).toList() : List.of();
 		return this.store
-			.retryForCaller(RequestKind.READ, wanted, (store, some) -> store.asleep(this.context.hubId(), some))
+			.retryForCaller(this.lookups, wanted, (store, some) -> store.asleep(this.context.hubId(), some),
+					(part) -> CompletableFuture.completedStage(part.results()))
 			.thenApply(this::read);
 	}
 
@@ -184,7 +191,7 @@ public final class PassivatedProcesses {
 		}
 	}
 
-	private List<StoredSpec> read(List<io.processhub.store.StoredProcess> processes) {
+	private List<StoredSpec> read(List<StoredProcess> processes) {
 		return processes.stream().map((process) -> this.specs.read(process.id(), process.spec())).toList();
 	}
 

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.engine.database.BatchPart;
+import io.processhub.engine.database.BatchSender;
 import io.processhub.engine.database.InDoubtCommits;
+import io.processhub.engine.database.RequestCombiner;
 import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.database.StoreAccess;
 import io.processhub.engine.protocol.FailureCode;
@@ -139,6 +141,20 @@ public final class StoreRequests {
 		}
 	}
 
+	/**
+	 * Create a sender whose concurrent requests share statements. All of its requests
+	 * must be for the same operation.
+	 */
+	<E, T> BatchSender<E, T> combiningSender(RequestKind kind, Function<E, String> entryId,
+			Function<T, String> resultId) {
+		return new RequestCombiner<>(this.context, this.store, kind, StoredProcesses.BATCH, entryId, resultId);
+	}
+
+	private <E, T> BatchSender<E, T> directSender(RequestKind kind) {
+		return (entries, request, outcomes) -> this.store.executor()
+			.execute(() -> this.store.execute(kind, entries, request, outcomes));
+	}
+
 	RowRemover remover() {
 		return this.remover;
 	}
@@ -155,8 +171,13 @@ public final class StoreRequests {
 
 	<E, T, R> CompletionStage<List<R>> retryForCaller(RequestKind kind, List<E> entries,
 			StoreAccess.EntryRequest<E, T> request, Function<BatchPart<E, T>, CompletionStage<List<R>>> done) {
+		return retryForCaller(directSender(kind), entries, request, done);
+	}
+
+	<E, T, R> CompletionStage<List<R>> retryForCaller(BatchSender<E, T> sender, List<E> entries,
+			StoreAccess.EntryRequest<E, T> request, Function<BatchPart<E, T>, CompletionStage<List<R>>> done) {
 		long deadline = callerDeadline();
-		return retryInParts(kind, entries,
+		return retryInParts(sender, entries,
 				(store, some) -> failIfLockedAt(deadline, () -> request.execute(store, some)), deadline, done)
 			.exceptionally(this::unavailable);
 	}
@@ -182,7 +203,13 @@ public final class StoreRequests {
 	<E, T, R> CompletionStage<List<R>> retryInParts(RequestKind kind, List<E> entries,
 			StoreAccess.EntryRequest<E, T> request, long deadline,
 			Function<BatchPart<E, T>, CompletionStage<List<R>>> done) {
-		return inParts(kind, entries, request, (part) -> {
+		return retryInParts(directSender(kind), entries, request, deadline, done);
+	}
+
+	private <E, T, R> CompletionStage<List<R>> retryInParts(BatchSender<E, T> sender, List<E> entries,
+			StoreAccess.EntryRequest<E, T> request, long deadline,
+			Function<BatchPart<E, T>, CompletionStage<List<R>>> done) {
+		return inParts(sender, entries, request, (part) -> {
 			Throwable failure = part.failure();
 			if (failure == null || failure instanceof EntryRefusedException) {
 				return done.apply(part);
@@ -192,7 +219,7 @@ public final class StoreRequests {
 				return CompletableFuture.failedStage(failure);
 			}
 			return this.context.retry(backoffAfter(failure),
-					() -> retryInParts(kind, part.entries(), request, deadline, done));
+					() -> retryInParts(sender, part.entries(), request, deadline, done));
 		});
 	}
 
@@ -239,6 +266,11 @@ public final class StoreRequests {
 	 */
 	public <E, T, R> CompletionStage<List<R>> inParts(RequestKind kind, List<E> entries,
 			StoreAccess.EntryRequest<E, T> request, Function<BatchPart<E, T>, CompletionStage<List<R>>> continuation) {
+		return inParts(directSender(kind), entries, request, continuation);
+	}
+
+	<E, T, R> CompletionStage<List<R>> inParts(BatchSender<E, T> sender, List<E> entries,
+			StoreAccess.EntryRequest<E, T> request, Function<BatchPart<E, T>, CompletionStage<List<R>>> continuation) {
 		if (entries.isEmpty()) {
 			return CompletableFuture.completedStage(List.of());
 		}
@@ -246,7 +278,7 @@ public final class StoreRequests {
 			warn(part.failure());
 			return continuation.apply(part);
 		});
-		this.store.executor().execute(() -> this.store.execute(kind, entries, request, parts));
+		sender.send(entries, request, parts);
 		return parts.results();
 	}
 

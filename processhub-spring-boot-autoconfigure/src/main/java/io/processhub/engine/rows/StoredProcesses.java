@@ -30,6 +30,7 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
+import io.processhub.engine.database.BatchSender;
 import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.support.BusyIds;
@@ -85,6 +86,8 @@ public final class StoredProcesses {
 
 	private final StoreTaker taker;
 
+	private final BatchSender<Activation, StoreTaker.TakeOutcome> takes;
+
 	private final StaleRowCleaner staleRows;
 
 	/**
@@ -106,6 +109,8 @@ public final class StoredProcesses {
 		this.storing = store.isUsed();
 		this.busy = busy;
 		this.specs = new StoredSpecSerializer(types);
+		this.takes = store.combiningSender(RequestKind.WRITE, (activation) -> activation.spec().id(),
+				(outcome) -> outcome.activation().spec().id());
 		this.staleRows = new StaleRowCleaner(context, store);
 		this.taker = new StoreTaker(context, registry, directory, nodes, store, this.specs, states, unsavedState);
 	}
@@ -163,7 +168,7 @@ public final class StoredProcesses {
 			.map((each) -> each.spec().id())
 			.collect(Collectors.toSet());
 		this.staleRows.remove();
-		return this.store.<Activation, StoreTaker.TakeOutcome, T>inParts(RequestKind.WRITE, batch,
+		return this.store.<Activation, StoreTaker.TakeOutcome, T>inParts(this.takes, batch,
 				(store, some) -> this.taker.take(store, some, this::isWanted),
 				(part) -> this.taker.finish(part).handle((replies, failure) -> {
 					if (failure != null) {
