@@ -5,7 +5,9 @@
 
 package io.processhub.context;
 
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +90,12 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 	@Override
 	public Object unwrap(Object instance) {
 		return ProxyTargets.target(instance);
+	}
+
+	@Override
+	public @Nullable Object authorize(Object instance, Method method, @Nullable Object[] arguments,
+			Supplier<@Nullable Object> reply) throws Throwable {
+		return SecurityInvocation.authorize(instance, method, arguments, reply);
 	}
 
 }

@@ -75,6 +75,11 @@ final class HandlerInvocation {
 
 	private @Nullable IdempotentCall idempotentCall;
 
+	/**
+	 * The stored outcome, if the idempotency key of the call has been used before.
+	 */
+	private @Nullable Outcome earlier;
+
 	private @Nullable MethodStatistics statistics;
 
 	HandlerInvocation(Turn turn) {
@@ -192,10 +197,11 @@ final class HandlerInvocation {
 				this.turn.putBackAndRelease();
 				return null;
 			}
-			Outcome earlier = this.idempotentCall.replay(this.envelope, lookup);
-			if (earlier != null) {
+			Outcome stored = this.idempotentCall.replay(this.envelope, lookup);
+			if (stored != null) {
+				this.earlier = stored;
 				this.cell.recordActivity(startedAt);
-				return earlier.isFromHandler() ? replyToDuplicate(earlier) : earlier;
+				return stored.isFromHandler() ? finishOrAwait(call(handler, message), startedAt) : stored;
 			}
 		}
 		if (!handler.isReadOnly() && !(this.envelope instanceof Tick)
@@ -230,6 +236,10 @@ final class HandlerInvocation {
 		handler.recordDuration(nanos);
 		this.cell.type().monitor().handled(nanos);
 		this.observation.leave();
+		return finishOrAwait(outcome, now);
+	}
+
+	private @Nullable Outcome finishOrAwait(Outcome outcome, long now) {
 		if (outcome.kind() == Outcome.Kind.PENDING && outcome.value() instanceof CompletionStage<?> stage) {
 			await(stage);
 			return null;
@@ -293,7 +303,6 @@ final class HandlerInvocation {
 			return Outcome.undeliverable(this.context, this.cell.id, this.envelope, ex);
 		}
 		try (scope) {
-			this.turn.commit(HandlerCommit.begin(this.instance, this.envelope, handler, message, this.idempotentCall));
 			Object result = invoke(handler, message);
 			if (this.stream != null) {
 				result = this.context.listener.stream(this.stream,
@@ -317,6 +326,10 @@ final class HandlerInvocation {
 	}
 
 	private @Nullable Object invoke(MessageHandler handler, Object message) throws Throwable {
+		if (this.idempotentCall != null && this.earlier != null) {
+			return this.idempotentCall.authorize(this.earlier, handler, message);
+		}
+		this.turn.commit(HandlerCommit.begin(this.instance, this.envelope, handler, message, this.idempotentCall));
 		this.turn.handler(this.instance.isRunnable() ? null : handler);
 		try {
 			return handler.handle(this.instance.requiredTarget(), message, this.instance);
@@ -382,6 +395,9 @@ final class HandlerInvocation {
 	}
 
 	private Outcome finishMessage(Outcome returned) {
+		if (this.earlier != null) {
+			return replyToDuplicate(returned.withPreparedReply());
+		}
 		Outcome handled = (this.instance.crash() instanceof MessageRefusedException refusal)
 				? Outcome.failed(this.envelope, refusal) : returned;
 		TransactionResult transaction = takeTransactionResult(handled, this.asynchronous && !this.readOnly);

@@ -5,6 +5,7 @@
 
 package io.processhub.supervisor;
 
+import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,8 @@ import io.processhub.logging.ErrorText;
 import io.processhub.state.PendingMessage;
 import io.processhub.store.NewMessage;
 import io.processhub.supervisor.handler.MessageHandler;
+import io.processhub.supervisor.handler.MethodInvocation;
+import io.processhub.supervisor.handler.ReactiveTypes;
 import io.processhub.supervisor.persistence.Savepoint;
 import io.processhub.supervisor.persistence.StoreCommits;
 
@@ -86,7 +90,7 @@ final class IdempotentCall {
 		try {
 			Optional<byte[]> stored = lookup.join();
 			if (stored.isPresent()) {
-				return decode(envelope, stored.get()).withPreparedReply();
+				return decode(envelope, stored.get());
 			}
 			// Take the fingerprint before the handler can change its arguments
 			this.body = this.entry.encodeUnfinished();
@@ -111,6 +115,31 @@ final class IdempotentCall {
 		catch (ProcessHubException ex) {
 			return Outcome.failed(envelope, ex);
 		}
+	}
+
+	/**
+	 * Pass a {@linkplain #replay replayed} outcome through the method security of the
+	 * handler, because the caller need not be the one who made the first call.
+	 */
+	@Nullable Object authorize(Outcome earlier, MessageHandler handler, Object message) throws Throwable {
+		Supplier<@Nullable Object> reply = () -> {
+			if (earlier.error() instanceof ProcessHubException failure) {
+				throw failure;
+			}
+			return earlier.value();
+		};
+		Method method = handler.method().method();
+		if (method == null) {
+			return reply.get();
+		}
+		@Nullable Object[] given = (message instanceof MethodInvocation invocation) ? invocation.arguments()
+				: new Object[] { message, this.instance };
+		@Nullable Object[] arguments = new Object[method.getParameterCount()];
+		System.arraycopy(given, 0, arguments, 0, ReactiveTypes.parameterTypes(method).length);
+		return this.instance.cell()
+			.type()
+			.factory()
+			.authorize(this.instance.requiredTarget(), method, arguments, reply);
 	}
 
 	void begin(Savepoint savepoint) {

@@ -5,8 +5,10 @@
 
 package io.processhub.supervisor.definition;
 
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -262,6 +264,18 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 		 */
 		default Object unwrap(Object instance) {
 			return instance;
+		}
+
+		/**
+		 * Apply the method security of an instance to a stored reply, without running the
+		 * method.
+		 * @param reply returns the reply, or throws the stored failure
+		 * @return the reply that the caller may see, which may be asynchronous like the
+		 * result of the method
+		 */
+		default @Nullable Object authorize(Object instance, Method method, @Nullable Object[] arguments,
+				Supplier<@Nullable Object> reply) throws Throwable {
+			return reply.get();
 		}
 
 		/**

@@ -5,9 +5,11 @@
 
 package io.processhub.supervisor.handler;
 
+import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -15,6 +17,7 @@ import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 
@@ -69,6 +72,16 @@ public final class ReactorReply implements DeferredReply {
 			onCheckedException.run();
 			return adapter.fromPublisher(Mono.error(error));
 		}
+	}
+
+	/**
+	 * Wrap a reply in the reactive type of a {@linkplain ReactiveTypes#isDeferred
+	 * deferred} method. Spring AOP uses a {@code Mono} for a suspending function.
+	 */
+	public static Object asResultOf(Method method, Supplier<@Nullable Object> reply) {
+		Mono<Object> result = Mono.defer(() -> Mono.justOrEmpty(reply.get()));
+		return KotlinDetector.isSuspendingFunction(method) ? result
+				: adapter(method.getReturnType()).fromPublisher(result);
 	}
 
 	private static ReactiveAdapter adapter(Class<?> type) {
