@@ -63,8 +63,8 @@ final class DurableParts {
 						ports.observations(), ports.memory(), store.faults(), new ThreadLocal<>()),
 				new TaskCluster(hub.nodes, hub.requests, hub.registry, readiness), lostRuns,
 				hub.settings.supervisor().shutdownTimeout());
-		MessageReader reader = new MessageReader(context, hub.registry, hub.supervisor, readiness, messages, results,
-				tasks::onTasksWaiting, ports.memory(), store.faults(), lostRuns);
+		MessageReader reader = new MessageReader(context, hub.registry, hub.supervisor, hub.busy, readiness, messages,
+				results, tasks::onTasksWaiting, ports.memory(), store.faults(), lostRuns);
 		AbsentRecipients absent = new AbsentRecipients(context, messages, requests, hub.sleeping, hub.commands, reader);
 		ProcessCreator creator = new BatchingProcessCreator(context, readiness, specs, hub.commands::startForMessages,
 				hub.sleeping);

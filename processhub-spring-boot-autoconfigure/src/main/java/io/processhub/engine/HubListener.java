@@ -117,6 +117,14 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	}
 
 	@Override
+	public void instanceStarted(String id) {
+		this.hub.router.instanceStarted(id);
+		if (this.hub.durable != null) {
+			this.hub.durable.reader().instanceStarted(id);
+		}
+	}
+
+	@Override
 	public void restarted(String id, long epoch, int restarts) {
 		this.hub.reports.restarted(id, epoch, restarts);
 		this.hub.events.restarted(id, epoch, restarts);

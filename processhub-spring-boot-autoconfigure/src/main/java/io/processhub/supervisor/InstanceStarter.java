@@ -120,6 +120,7 @@ final class InstanceStarter {
 			this.context.notifyListener(this.cell.id,
 					(listener) -> listener.restarted(this.cell.id, instance.epoch(), total));
 		}
+		this.context.notifyListener(this.cell.id, (listener) -> listener.instanceStarted(this.cell.id));
 	}
 
 	/**

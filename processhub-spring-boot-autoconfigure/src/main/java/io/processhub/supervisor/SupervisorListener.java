@@ -25,6 +25,12 @@ import io.processhub.supervisor.persistence.StateWriter;
 public interface SupervisorListener {
 
 	/**
+	 * Called whenever an instance has started and begins to handle messages.
+	 */
+	default void instanceStarted(String id) {
+	}
+
+	/**
 	 * Called when a process has been restarted after a crash, or after a normal end if
 	 * its restart policy is permanent.
 	 * @param restarts the total number of restarts so far

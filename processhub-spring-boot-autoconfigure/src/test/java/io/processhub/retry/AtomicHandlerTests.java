@@ -146,9 +146,6 @@ class AtomicHandlerTests {
 		});
 		assertThat(this.hub.call("stored", new Add("outer")).handle((value, error) -> error != null).join())
 			.isEqualTo(fails);
-		// A recipient that is still starting may get the durable message only at the next
-		// poll
-		this.time.advance(Duration.ofSeconds(2));
 		assertThat(view("plain").entries()).hasSize(fails ? 0 : 2);
 	}
 

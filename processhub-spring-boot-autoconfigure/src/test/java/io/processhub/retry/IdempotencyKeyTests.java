@@ -63,8 +63,6 @@ class IdempotencyKeyTests {
 	@Test
 	void concurrentRepetitionsFromTwoNodesGetTheFirstReply() {
 		List<ProcessHubOperations> nodes = List.of(this.hub, this.tester.startNode("second").operations());
-		view("plain");
-		this.tester.awaitQuiet();
 		List<CompletableFuture<Integer>> replies = IntStream.range(0, 80)
 			.mapToObj((i) -> nodes.get(i % 2)
 				.reference("plain")
@@ -73,6 +71,8 @@ class IdempotencyKeyTests {
 				.addReactively("entry-" + i / 4)
 				.toFuture())
 			.toList();
+		this.tester.awaitQuiet();
+		assertThat(replies).allMatch(CompletableFuture::isDone);
 		assertThat(replies.stream().map(CompletableFuture::join))
 			.isEqualTo(IntStream.range(0, 80).mapToObj((i) -> i / 4 + 1).toList());
 		assertThat(view("plain").entries()).hasSize(20);

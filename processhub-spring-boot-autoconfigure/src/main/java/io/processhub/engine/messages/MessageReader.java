@@ -25,6 +25,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.ProcessRecord;
+import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
@@ -84,6 +85,8 @@ public final class MessageReader {
 
 	private final ProcessSupervisor supervisor;
 
+	private final BusyIds busyIds;
+
 	private final NodeReadiness readiness;
 
 	private final MessageTable table;
@@ -104,9 +107,9 @@ public final class MessageReader {
 
 	private final LostRuns lostRuns;
 
-	public MessageReader(HubContext context, Registry registry, ProcessSupervisor supervisor, NodeReadiness readiness,
-			WorkflowMessages messages, MessageResults results, Predicate<String> notifyTaskQueue, MemoryBudget memory,
-			CommitFaults faults, LostRuns lostRuns) {
+	public MessageReader(HubContext context, Registry registry, ProcessSupervisor supervisor, BusyIds busyIds,
+			NodeReadiness readiness, WorkflowMessages messages, MessageResults results,
+			Predicate<String> notifyTaskQueue, MemoryBudget memory, CommitFaults faults, LostRuns lostRuns) {
 		this.lostRuns = lostRuns;
 		this.messages = messages;
 		this.notifyTaskQueue = notifyTaskQueue;
@@ -115,6 +118,7 @@ public final class MessageReader {
 		this.registry = registry;
 		this.context = context;
 		this.supervisor = supervisor;
+		this.busyIds = busyIds;
 		this.readiness = readiness;
 		this.table = messages.table();
 		this.results = results;
@@ -122,7 +126,8 @@ public final class MessageReader {
 	}
 
 	/**
-	 * Schedule a read for each of the given processes that runs on this node.
+	 * Schedule a read for each of the given processes that runs or is being started on
+	 * this node.
 	 * @param processIds the processes that have waiting messages
 	 */
 	public void read(Collection<String> processIds) {
@@ -130,6 +135,8 @@ public final class MessageReader {
 		List<Batch> busy = new ArrayList<>();
 		synchronized (this) {
 			for (String id : others) {
+				// Check this first, because the mark is removed once the process exists
+				boolean mayBeStarting = this.busyIds.contains(id);
 				Batch batch = this.batches.get(id);
 				if (batch != null) {
 					batch.more = true;
@@ -137,6 +144,9 @@ public final class MessageReader {
 				}
 				else if (this.supervisor.contains(id)) {
 					want(typeOf(id), id);
+				}
+				else if (mayBeStarting) {
+					pause(id);
 				}
 			}
 		}
@@ -248,8 +258,8 @@ public final class MessageReader {
 				this.batches.put(id, batch);
 				next.add(batch);
 			}
-			else if (this.paused.add(id) && this.paused.size() == 1) {
-				this.context.retryLater(BACKOFF, () -> read(takePaused()));
+			else {
+				pause(id);
 			}
 		}
 		if (!waiting.isEmpty()) {
@@ -270,6 +280,21 @@ public final class MessageReader {
 			logger.warn(
 					"Hub '%s' reads no durable messages for the type '%s' until processes such as %s have handled theirs"
 						.formatted(this.context.hubId(), type, busy));
+		}
+	}
+
+	private void pause(String id) {
+		if (this.paused.add(id) && this.paused.size() == 1) {
+			this.context.retryLater(BACKOFF, () -> read(takePaused()));
+		}
+	}
+
+	/**
+	 * Read the messages that have waited for an instance, ahead of the backoff.
+	 */
+	public synchronized void instanceStarted(String id) {
+		if (this.paused.remove(id)) {
+			this.context.background().execute(() -> read(List.of(id)));
 		}
 	}
 

@@ -44,8 +44,8 @@ import io.processhub.time.Backoff;
 
 /**
  * Buffers messages for processes that cannot be reached now, in one FIFO queue for each
- * process. Delivery is retried when the record of the process changes, and after a
- * backoff.
+ * process. Delivery is retried when the record of the process changes, when its instance
+ * starts on this node, and after a backoff.
  */
 final class MessageBuffer {
 

@@ -138,7 +138,16 @@ public final class Router {
 		}
 		Attempt attempt = attempt(routed, mayRunHere, From.SENDER);
 		if (attempt != Attempt.DONE) {
-			this.waiting.add(routed, attempt);
+			queue(routed, attempt);
+		}
+	}
+
+	private void queue(RoutedMessage routed, Attempt why) {
+		this.waiting.add(routed, why);
+		// The process may have appeared just before its queue existed
+		String id = routed.processId();
+		if ((why == Attempt.UNKNOWN) ? this.registry.get(id) != null : this.supervisor.recipient(id) != null) {
+			this.waiting.retry(routed.recordId());
 		}
 	}
 
@@ -211,7 +220,7 @@ public final class Router {
 	 * Queue a call whose process does not exist, which triggers the start of the process.
 	 */
 	void create(PendingCall call) {
-		this.waiting.add(call, Attempt.UNKNOWN);
+		queue(call, Attempt.UNKNOWN);
 	}
 
 	private Attempt attempt(RoutedMessage routed, boolean mayRunHere, From from) {
@@ -551,6 +560,15 @@ public final class Router {
 	public void registryChanged(String id) {
 		wake(this.waiting, id);
 		wake(this.awaitingFlush, id);
+	}
+
+	/**
+	 * Deliver the messages that have arrived after the record of a local process, but
+	 * before its instance.
+	 */
+	public void instanceStarted(String id) {
+		this.waiting.retry(id);
+		this.awaitingFlush.retry(id);
 	}
 
 	private static void wake(MessageBuffer buffer, String id) {
