@@ -51,13 +51,14 @@ record DurableMessages(MessageTable table, CallReplies callReplies, WorkflowMess
 		this.tasks.start();
 		this.lostRuns.onPossibleCrash();
 		this.poller.start();
+		this.processResults.start();
 		this.check.start();
 	}
 
 	void clusterChanged(Cluster before, Cluster after) {
 		this.lostRuns.clusterChanged(before, after);
 		this.tasks.clusterChanged(before, after);
-		this.processResults.announcer().clusterChanged(before, after);
+		this.processResults.clusterChanged(before, after);
 	}
 
 	/**

@@ -200,17 +200,20 @@ class OrphanedRowRecoveryTests {
 	}
 
 	@Test
-	void withdrawnProcessThatCanBePassivatedKeepsItsState() {
+	void withdrawnProcessThatCanBePassivatedKeepsItsStateAndItsReminder() {
 		TestCluster sleepy = new TestCluster();
 		sleepy.durability = Durability.STORE;
 		sleepy.onDemand = new OnDemand(ID + "*", Duration.ofHours(1));
 		Member member = sleepy.join("m1");
 		sleepy.await(member.hub.call(ID, "add"));
+		sleepy.await(member.hub.call(ID, Map.of("later", Duration.ofMinutes(4))));
 		sleepy.await(member.parts().directory().change(List.of(new SlotOperation.Remove(ID, 0))));
 		sleepy.advance(Duration.ofMinutes(3));
 		assertThat(sleepy.directory()).isEmpty();
 		assertThat(sleepy.store.asleep(HUB, List.of(ID))).hasSize(1);
-		assertThat(sleepy.<Object>await(member.hub.call(ID, "get"))).isEqualTo(1L);
+		sleepy.advance(Duration.ofSeconds(70));
+		assertThat(sleepy.directory()).containsOnlyKeys(ID);
+		assertThat(sleepy.<Object>await(member.hub.call(ID, "get"))).isEqualTo(2L);
 	}
 
 	@Test

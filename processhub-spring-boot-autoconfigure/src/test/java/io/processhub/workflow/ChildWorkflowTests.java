@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -21,6 +22,7 @@ import io.processhub.StopOptions;
 import io.processhub.process.RequestOptions;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ProcessStore;
+import io.processhub.test.TestHubNode;
 import io.processhub.workflow.Clerk.Declined;
 import io.processhub.workflow.Clerk.Receipt;
 import io.processhub.workflow.Clerk.Work;
@@ -144,6 +146,26 @@ class ChildWorkflowTests extends AbstractWorkflowTests {
 		complete();
 		advance(200);
 		assertEnded("ask", "unknown a");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void unannouncedDeletionIsFoundWhenANodeCrashesOrStarts(boolean crashes) {
+		TestHubNode second = this.tester.startNode("second");
+		requestResult(REQUESTER);
+		ask("stored-other", (context) -> IntStream.range(0, crashes ? 101 : 1)
+			.forEach((i) -> context.request("listed-alive", new Work("b"), UNTIL_COMPLETE)));
+		advance(120);
+		this.store.removeAsleep(this.hub.hubId(), List.of(CHILD));
+		if (crashes) {
+			second.kill();
+		}
+		else {
+			this.tester.startNode("third");
+		}
+		advance(2);
+		assertThat(log(REQUESTER)).containsExactly("ask", "unknown a");
+		assertThat(log("stored-other")).containsExactly("ask");
 	}
 
 	@Test

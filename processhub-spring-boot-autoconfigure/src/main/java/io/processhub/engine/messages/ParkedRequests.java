@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -41,8 +43,9 @@ import io.processhub.time.Backoff;
  * <p>
  * A parked request that the snapshot does not list becomes a failure. If a reply has been
  * sent instead, the store skips the failure because of its key, or the requester has
- * already closed the request. The check follows each removal of a process. It is repeated
- * whenever the message is due, in case the removing node has crashed.
+ * already closed the request. The check follows each removal of a process. Because the
+ * removing node may crash first, the check is repeated when a node leaves or starts, and
+ * whenever the message is due.
  */
 public final class ParkedRequests {
 
@@ -62,6 +65,8 @@ public final class ParkedRequests {
 
 	private final CoalescingTask task;
 
+	private final CoalescingTask sweepTask;
+
 	private final String hub;
 
 	private final ProcessStore processes;
@@ -76,6 +81,7 @@ public final class ParkedRequests {
 		this.messages = messages;
 		this.table = messages.table();
 		this.task = new CoalescingTask(context.background(), "Checking parked requests", this::runNext);
+		this.sweepTask = new CoalescingTask(context.background(), "Sweeping parked requests", () -> sweep(PREFIX));
 	}
 
 	public static boolean isQueue(String id) {
@@ -114,6 +120,47 @@ public final class ParkedRequests {
 
 	void onRemoved(Collection<String> processIds) {
 		enqueue(this.removed, processIds.stream().map(ParkedRequests::queueOf).toList());
+	}
+
+	/**
+	 * Check the requests whose recipients have no row. A node that has left may have
+	 * removed those rows without checking their requests.
+	 */
+	void sweep() {
+		if (this.table.supportsWorkflows()) {
+			this.sweepTask.trigger();
+		}
+	}
+
+	private CompletionStage<Void> sweep(String after) {
+		return this.table.query((store, hub) -> sweepPage(after))
+			.handle((last, failure) -> (failure != null) ? this.table.retry(failure, () -> sweep(after))
+					: last.map(this::sweep).orElseGet(() -> CompletableFuture.completedStage(null)))
+			.thenCompose((rest) -> rest);
+	}
+
+	/**
+	 * Sweep the queues that follow the given one. Blocks.
+	 * @return the last of those queues, if there are any
+	 */
+	private Optional<String> sweepPage(String after) {
+		List<String> queues = this.table.workflows()
+			.listAfter(this.hub, MessageStatus.DELAYED, after, PAGE)
+			.stream()
+			.map(MessageInfo::processId)
+			.filter(ParkedRequests::isQueue)
+			.distinct()
+			.toList();
+		if (queues.isEmpty()) {
+			return Optional.empty();
+		}
+		// The digest of a long id matches no row, so its queue is always checked
+		List<String> ids = queues.stream().map((queue) -> queue.substring(PREFIX.length())).toList();
+		Set<String> missing = new HashSet<>(ids);
+		missing.removeAll(this.processes.runningEpochs(this.hub, ids).keySet());
+		this.processes.asleep(this.hub, ids).forEach((row) -> missing.remove(row.id()));
+		onRemoved(missing);
+		return Optional.of(queues.get(queues.size() - 1));
 	}
 
 	void onDue(String queue) {

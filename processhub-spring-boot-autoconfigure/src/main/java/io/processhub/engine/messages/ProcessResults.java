@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageSerializationException;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Cluster;
 import io.processhub.logging.ErrorText;
 import io.processhub.state.ProcessResult;
 import io.processhub.state.WaitingRequest;
@@ -50,6 +51,17 @@ public final class ProcessResults {
 
 	public ResultAnnouncer announcer() {
 		return this.announcer;
+	}
+
+	public void start() {
+		this.parked.sweep();
+	}
+
+	public void clusterChanged(Cluster before, Cluster after) {
+		this.announcer.clusterChanged(before, after);
+		if (!before.membersLeft(after).isEmpty()) {
+			this.parked.sweep();
+		}
 	}
 
 	/**

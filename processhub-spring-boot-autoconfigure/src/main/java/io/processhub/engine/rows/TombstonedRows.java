@@ -23,9 +23,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
-import io.processhub.state.Reminders;
 import io.processhub.state.SnapshotFormat;
-import io.processhub.state.WaitingRequest;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
@@ -90,11 +88,12 @@ final class TombstonedRows {
 		List<SleepRequest> passivations = new ArrayList<>();
 		for (ProcessRecord record : records) {
 			ProcessType type = this.context.types().get(record.spec().type());
-			if ((type != null && type.idle(record.id()) != null)
-					|| (timedOut.test(record) && mayHaveState(store, this.context.hubId(), record))) {
+			boolean mayPassivate = type != null && type.idle(record.id()) != null;
+			if (mayPassivate || (timedOut.test(record) && mayHaveState(store, this.context.hubId(), record))) {
 				// Add 1 to get the epoch of the row, because DirectoryRestorer.record()
 				// has subtracted 1
-				passivations.add(new SleepRequest(record.id(), record.epoch() + 1, wakeAt(store, record.id())));
+				passivations.add(new SleepRequest(record.id(), record.epoch() + 1,
+						mayPassivate ? wakeAt(store, record.id()) : null));
 			}
 			else {
 				removals.add(new RemoveRequest(record.id(), record.incarnation(), 0, 0));
@@ -113,18 +112,17 @@ final class TombstonedRows {
 	}
 
 	/**
-	 * Return when to activate a process whose stop has been interrupted. The process
-	 * resumes on its own only if requests wait for its result, because they would
-	 * otherwise never end.
+	 * Return when to activate a process for its next reminder. If the reminders cannot be
+	 * read here, the process is activated once, so that its instance schedules them.
 	 */
 	private @Nullable Instant wakeAt(ProcessStore store, String id) {
+		Instant earliest = Instant.ofEpochMilli(this.context.scheduler().sharedTimeMillis()).plus(RESUME_DELAY);
 		try {
-			Reminders reminders = SnapshotFormat.fromColumns(store.state(this.context.hubId(), id)).reminders();
-			return WaitingRequest.allOf(reminders).isEmpty() ? null
-					: Instant.ofEpochMilli(this.context.scheduler().sharedTimeMillis()).plus(RESUME_DELAY);
+			Instant due = SnapshotFormat.fromColumns(store.state(this.context.hubId(), id)).wakeAt();
+			return (due != null && due.isBefore(earliest)) ? earliest : due;
 		}
 		catch (UnsupportedOperationException | WireException ex) {
-			return null;
+			return earliest;
 		}
 	}
 
