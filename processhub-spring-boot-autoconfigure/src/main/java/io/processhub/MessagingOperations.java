@@ -204,8 +204,9 @@ public interface MessagingOperations {
 	 * can then be used again. The key of a message that has been handled is freed too.
 	 * <p>
 	 * Like a durable message, the cancellation is committed with the active transaction,
-	 * or with the state of the calling {@code STORE} process. In these two cases the
-	 * returned future is already complete.
+	 * or with the state of the calling {@code STORE} process. The cancellation of any
+	 * other atomic handler is committed once that handler has succeeded. In these cases
+	 * the returned future is already complete.
 	 * @param key the {@linkplain SendOptions#key(String) key} of the message
 	 * @return a future of whether such a message was found; {@code false} if the message
 	 * is already due or has been handled

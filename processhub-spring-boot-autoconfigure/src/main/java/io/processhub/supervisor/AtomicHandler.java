@@ -7,9 +7,11 @@ package io.processhub.supervisor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
@@ -37,6 +39,8 @@ final class AtomicHandler {
 	 * For each held write, receives whether the write may begin.
 	 */
 	private final Queue<CompletableFuture<Boolean>> writes = new ConcurrentLinkedQueue<>();
+
+	private final Map<String, Boolean> delayedByKey = new ConcurrentHashMap<>();
 
 	/**
 	 * The number of held messages that were sent before the last checkpoint.
@@ -71,7 +75,7 @@ final class AtomicHandler {
 	}
 
 	/**
-	 * Hold the write of a durable message.
+	 * Hold the write of a durable message or a cancellation.
 	 * @return {@code null} if the handler has ended
 	 */
 	@Nullable HeldWrite hold(Supplier<CompletionStage<Boolean>> write) {
@@ -79,11 +83,12 @@ final class AtomicHandler {
 		CompletionStage<Boolean> written = decision.thenCompose((kept) -> kept ? write.get() : decision);
 		synchronized (this.cell) {
 			return (!this.ended && this.writes.add(decision))
-					? new HeldWrite(this.cell.id, written, StoredSender.blockedOn(this.cell)) : null;
+					? new HeldWrite(this.cell.id, written, StoredSender.blockedOn(this.cell), this.delayedByKey) : null;
 		}
 	}
 
 	private void decideWrites(boolean kept) {
+		this.delayedByKey.clear();
 		for (CompletableFuture<Boolean> next = this.writes.poll(); next != null; next = this.writes.poll()) {
 			next.complete(kept);
 		}

@@ -14,12 +14,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.HubFuture;
 import io.processhub.SendOptions;
 import io.processhub.StopOptions;
 import io.processhub.StopResult;
 import io.processhub.annotation.Durability;
+import io.processhub.state.PersistenceSettings;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.OnDemand;
@@ -65,6 +68,12 @@ class LockedRowsTests {
 				LockedRowsTests.this.handled.add(message);
 				if (message.equals("forward")) {
 					send("room-last", "forwarded", "key");
+				}
+				if (message.equals("postpone")) {
+					SendOptions delayed = SendOptions.durable().key("key").after(Duration.ofSeconds(10));
+					node.hub.send("room-1", "draft", delayed);
+					node.hub.cancelMessage("key");
+					node.hub.send("room-2", "final", delayed);
 				}
 				return super.handle(message);
 			}
@@ -168,6 +177,21 @@ class LockedRowsTests {
 		this.cluster.advance(Duration.ofMillis(300));
 		unlock();
 		assertThat(this.handled).containsExactly("first", "second");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "key", "earlier" })
+	void cancellationOfAnAtomicHandlerKeepsItsPlaceAmongMessagesThatWaitForALock(String lockedKey) {
+		this.cluster.typeChange = (type) -> type
+			.withPersistence(new PersistenceSettings(Durability.NONE, 1, null, null, null, true));
+		joinWithoutStoredState();
+		this.locks.lockKey(lockedKey);
+		send("room-1", "earlier", "earlier");
+		this.member.hub.send("room-0", "postpone");
+		this.cluster.advance(SECOND);
+		unlock();
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(this.handled).contains("final").doesNotContain("draft");
 	}
 
 	@Test

@@ -166,9 +166,22 @@ public final class DurableSender {
 		if (process != null) {
 			return CompletableFuture.completedFuture(cancelWithState(process, messages, hub, key));
 		}
+		CallingProcesses callers = this.calls.supervisor().callers();
+		String sender = callers.currentProcess();
+		HeldWrite held = callers.holdIfAtomic(() -> this.writer.cancel(key, sender));
+		if (held == null) {
+			return afterEarlierWrites(key, () -> messages.cancel(hub, key));
+		}
+		Boolean delayed = held.delayedByKey().put(key, false);
+		// Wait for the lookup, which the held writes could otherwise overtake
+		return CompletableFuture.completedFuture((delayed != null) ? delayed
+				: afterEarlierWrites(key, () -> messages.findDelayed(hub, key).isPresent()).join());
+	}
+
+	private CompletableFuture<Boolean> afterEarlierWrites(String key, BooleanSupplier request) {
 		return new CallFuture<Boolean>(this.calls)
 			.follow(this.writer.flush((locked) -> key.equals(locked.message.key()))
-				.thenCompose((flushed) -> this.table.queryForCaller((store, id) -> messages.cancel(hub, key))));
+				.thenCompose((flushed) -> this.table.queryForCaller((store, hub) -> request.getAsBoolean())));
 	}
 
 	private static boolean cancelWithState(StoredSender process, WorkflowMessageStore messages, String hub,
@@ -214,6 +227,9 @@ public final class DurableSender {
 			.withdrawAfter(this.writer.add(message, options.isReplacing(), sender), replacement);
 		HeldWrite held = callers.holdIfAtomic(write);
 		if (held != null) {
+			if (message.key() != null && (message.dueAt() != null || options.isReplacing())) {
+				held.delayedByKey().put(message.key(), message.dueAt() != null);
+			}
 			return follow(message, held.written(),
 					"was not sent: its handler has failed, or the process store has not accepted it",
 					() -> callers.isCurrentProcess(held.processId()), held.blockedOn());

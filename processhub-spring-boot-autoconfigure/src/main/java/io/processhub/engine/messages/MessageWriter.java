@@ -7,6 +7,7 @@ package io.processhub.engine.messages;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.MailboxFullException;
+import io.processhub.engine.messages.QueuedMessage.Kind;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
@@ -47,8 +49,8 @@ import io.processhub.time.Backoff;
  * queued during the previous one.
  * <p>
  * A message whose idempotency key is locked by another transaction is set aside, and is
- * committed alone once that transaction has ended. Replacements with the same key keep
- * their order, so that the last one wins.
+ * committed alone once that transaction has ended. Messages and cancellations with the
+ * same key keep their order.
  */
 public final class MessageWriter {
 
@@ -87,7 +89,7 @@ public final class MessageWriter {
 	private final Set<QueuedMessage> locked = new LinkedHashSet<>();
 
 	/**
-	 * The last replacement that has been set aside for each key.
+	 * The last message that has been set aside for each key.
 	 */
 	private final Map<String, QueuedMessage> lastLocked = new ConcurrentHashMap<>();
 
@@ -126,11 +128,24 @@ public final class MessageWriter {
 	 * the outcome is unknown
 	 */
 	CompletionStage<Boolean> add(NewMessage message, boolean replacing, @Nullable String sender) {
-		QueuedMessage pending = new QueuedMessage(message, replacing, sender, this.sent.getAndIncrement(),
-				this.context.now());
+		QueuedMessage pending = new QueuedMessage(message, replacing ? Kind.REPLACEMENT : Kind.ADDITION, sender,
+				this.sent.getAndIncrement(), this.context.now());
+		return enqueue(pending);
+	}
+
+	/**
+	 * Queue the cancellation of a delayed message, in order with the messages.
+	 */
+	CompletionStage<Boolean> cancel(String key, @Nullable String sender) {
+		return enqueue(new QueuedMessage(new NewMessage("", key, "", new byte[0], this.table.now(), null),
+				Kind.CANCELLATION, sender, this.sent.getAndIncrement(), this.context.now()));
+	}
+
+	private CompletionStage<Boolean> enqueue(QueuedMessage pending) {
 		synchronized (this) {
-			if (this.waitingBytes >= MAX_WAITING_BYTES) {
-				throw new MailboxFullException(this.context.hubId(), message.processId(),
+			// The handler that has made a cancellation has ended, and cannot be refused
+			if (this.waitingBytes >= MAX_WAITING_BYTES && pending.kind != Kind.CANCELLATION) {
+				throw new MailboxFullException(this.context.hubId(), pending.message.processId(),
 						"%,d durable messages of hub '%s' wait for the process store on this node: wait for them before you send more"
 							.formatted(this.waiting.size(), this.context.hubId()));
 			}
@@ -196,14 +211,14 @@ public final class MessageWriter {
 			return CompletableFuture.completedStage(null);
 		}
 		List<QueuedMessage> behind = batch.stream()
-			.filter((pending) -> pending.replacing && this.lastLocked.containsKey(pending.message.key()))
+			.filter((pending) -> pending.message.key() != null && this.lastLocked.containsKey(pending.message.key()))
 			.toList();
 		if (!behind.isEmpty()) {
 			behind.forEach((pending) -> setAside(pending, new IllegalStateException("Its key is locked")));
 			this.writeTask.trigger();
 			return CompletableFuture.completedStage(null);
 		}
-		return this.table.change((store, hub) -> insert(store, hub, batch)).handle((done, failure) -> {
+		return this.table.change((store, hub) -> apply(store, hub, batch)).handle((done, failure) -> {
 			if (failure == null) {
 				resize(2 * this.batchSize);
 				committed(batch);
@@ -213,6 +228,15 @@ public final class MessageWriter {
 		})
 			.thenCompose((pause) -> pause ? this.context.retry(BACKOFF, () -> CompletableFuture.completedStage(null))
 					: CompletableFuture.completedStage(null));
+	}
+
+	private void apply(MessageStore store, String hub, List<QueuedMessage> batch) {
+		if (batch.get(0).kind == Kind.CANCELLATION) {
+			this.table.workflows().cancel(hub, Objects.requireNonNull(batch.get(0).message.key()));
+		}
+		else {
+			insert(store, hub, batch);
+		}
 	}
 
 	/**
@@ -242,13 +266,23 @@ public final class MessageWriter {
 		Set<String> held = this.locked.stream()
 			.filter((pending) -> now - pending.since < OVERTAKING_DELAY.toNanos())
 			.map((pending) -> pending.message.processId())
-			.collect(Collectors.toSet());
+			.collect(Collectors.toCollection(HashSet::new));
+		Set<@Nullable String> heldKeys = new HashSet<>();
 		List<QueuedMessage> batch = new ArrayList<>();
 		long bytes = 0;
 		for (Iterator<QueuedMessage> all = this.waiting.iterator(); all.hasNext() && batch.size() < this.batchSize
 				&& bytes < MAX_BATCH_BYTES;) {
 			QueuedMessage next = all.next();
-			if (!held.contains(next.message.processId())) {
+			String key = next.message.key();
+			if (held.contains(next.message.processId()) || (key != null && heldKeys.contains(key))) {
+				held.add(next.message.processId());
+				heldKeys.add(key);
+			}
+			else if (next.kind == Kind.CANCELLATION) {
+				// A cancellation is a commit of its own
+				return batch.isEmpty() ? List.of(next) : batch;
+			}
+			else {
 				batch.add(next);
 				bytes += next.size();
 			}
@@ -294,7 +328,7 @@ public final class MessageWriter {
 		pending.dequeued.complete(null);
 		this.context.later(OVERTAKING_DELAY, this.writeTask::trigger);
 		String key = Objects.requireNonNull(pending.message.key());
-		QueuedMessage previous = pending.replacing ? this.lastLocked.put(key, pending) : null;
+		QueuedMessage previous = this.lastLocked.put(key, pending);
 		CompletionStage<Boolean> written = (previous != null)
 				? previous.committed.exceptionally((failure) -> false).thenCompose((ended) -> writeLocked(pending))
 				: writeLocked(pending);
@@ -322,7 +356,7 @@ public final class MessageWriter {
 	private CompletionStage<Boolean> writeLocked(QueuedMessage pending) {
 		return this.table.changeWhenUnlocked((store, hub) -> {
 			if (!pending.committed.isDone()) {
-				insert(store, hub, List.of(pending));
+				apply(store, hub, List.of(pending));
 			}
 		}).exceptionallyCompose((failure) -> {
 			Throwable cause = FailureCode.unwrap(failure);
@@ -352,10 +386,9 @@ public final class MessageWriter {
 		}
 		for (QueuedMessage pending : take(messages)) {
 			// Log the loss, because the sender may ignore the returned future
-			this.warnings
-				.warn(() -> "Hub '%s' %s the durable message %s to process '%s': %s".formatted(this.context.hubId(),
-						pending.uncertain ? "may not have stored" : "could not store", pending.message.name(),
-						pending.message.processId(), ErrorText.withRoot(failure)));
+			this.warnings.warn(() -> "Hub '%s' %s %s: %s".formatted(this.context.hubId(),
+					pending.uncertain ? "may not have stored" : "could not store", pending.describe(),
+					ErrorText.withRoot(failure)));
 			if (pending.uncertain) {
 				pending.committed.completeExceptionally(failure);
 			}

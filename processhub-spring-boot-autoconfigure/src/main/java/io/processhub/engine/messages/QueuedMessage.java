@@ -13,7 +13,7 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.UncertainCommitException;
 
 /**
- * A message that the {@link MessageWriter} has not committed yet.
+ * A message or a cancellation that the {@link MessageWriter} has not committed yet.
  */
 public final class QueuedMessage {
 
@@ -27,7 +27,7 @@ public final class QueuedMessage {
 
 	final NewMessage message;
 
-	final boolean replacing;
+	final Kind kind;
 
 	/**
 	 * The process whose handler has sent the message, or {@code null} if another thread
@@ -49,9 +49,9 @@ public final class QueuedMessage {
 
 	private volatile @Nullable UncertainCommitException lastCommit;
 
-	QueuedMessage(NewMessage message, boolean replacing, @Nullable String sender, long number, long since) {
+	QueuedMessage(NewMessage message, Kind kind, @Nullable String sender, long number, long since) {
 		this.message = message;
-		this.replacing = replacing;
+		this.kind = kind;
 		this.sender = sender;
 		this.number = number;
 		this.since = since;
@@ -61,7 +61,7 @@ public final class QueuedMessage {
 	 * Return whether another commit could store the message a second time.
 	 */
 	boolean isUnsafeToRetry() {
-		return this.uncertain && (this.message.key() == null || this.replacing);
+		return this.uncertain && (this.message.key() == null || this.kind == Kind.REPLACEMENT);
 	}
 
 	void onUncertainCommit(UncertainCommitException commit) {
@@ -79,6 +79,20 @@ public final class QueuedMessage {
 
 	int size() {
 		return this.message.body().length + MessageWriter.OVERHEAD;
+	}
+
+	String describe() {
+		return (this.kind == Kind.CANCELLATION) ? "the cancellation of a message by process '%s'".formatted(this.sender)
+				: "the durable message %s to process '%s'".formatted(this.message.name(), this.message.processId());
+	}
+
+	/**
+	 * The change to the store. A cancellation uses only the key of its message.
+	 */
+	enum Kind {
+
+		ADDITION, REPLACEMENT, CANCELLATION
+
 	}
 
 }
