@@ -704,10 +704,11 @@ public final class HubEngine {
 	}
 
 	/**
-	 * Return whether a call from this node is waiting for its reply.
+	 * Return whether a caller on this node is waiting for a reply or a result.
 	 */
 	public boolean hasPendingCalls() {
-		return read((hub) -> hub.callTable.size() > 0, false);
+		return read((hub) -> hub.callTable.size() > 0
+				|| (hub.durable != null && !hub.durable.processResults().waiters().isEmpty()), false);
 	}
 
 	/**

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.util.Assert;
@@ -27,6 +29,7 @@ import io.processhub.MessageSerializationException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.store.ProcessStore;
+import io.processhub.test.ProcessHubTester;
 import io.processhub.test.TestHubNode;
 import io.processhub.workflow.Clerk.Declined;
 import io.processhub.workflow.Clerk.Receipt;
@@ -58,6 +61,28 @@ class ResultTests extends AbstractWorkflowTests {
 		});
 		assertThat(result()).isCompletedWithValue(RECEIPT);
 		assertThat(this.hub.reference(ID).result(Object.class, Duration.ZERO).join()).isEqualTo(RECEIPT);
+	}
+
+	@Test
+	void cancelledSubscriptionDoesNotAffectOtherSubscribers() {
+		Mono<Receipt> result = Mono.fromFuture(() -> this.hub.reference(ID).result(Receipt.class, Duration.ofHours(1)))
+			.subscribeOn(Schedulers.parallel());
+		CompletableFuture<Receipt> kept = result.toFuture();
+		CompletableFuture<Receipt> cancelled = result();
+		Mono.fromFuture(cancelled).subscribe().dispose();
+		assertThat(cancelled).isCancelled();
+		this.steps.on("a", (run) -> run.context().complete(RECEIPT));
+		this.hub.call(ID, new Clerk.Reactive("a")).join();
+		assertThat(kept).succeedsWithin(ProcessHubTester.PATIENCE).isEqualTo(RECEIPT);
+		assertThat(result.block()).isEqualTo(RECEIPT);
+	}
+
+	@Test
+	void monoOfAResultTimesOutInManualTime() {
+		log(ID);
+		Mono<Receipt> result = Mono
+			.fromFuture(() -> this.hub.reference(ID).result(Receipt.class, Duration.ofMillis(20)));
+		assertThatThrownBy(() -> result.block(ProcessHubTester.PATIENCE)).isInstanceOf(CallTimeoutException.class);
 	}
 
 	@Test

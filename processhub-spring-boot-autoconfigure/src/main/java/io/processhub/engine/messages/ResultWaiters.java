@@ -114,6 +114,10 @@ public final class ResultWaiters {
 		return future.submitted();
 	}
 
+	public synchronized boolean isEmpty() {
+		return this.count == 0;
+	}
+
 	private void expire(ResultFuture future) {
 		future.expire();
 		schedule(future, LAST_READ_TIMEOUT, future::onStoreTimeout);
