@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-
 import javax.sql.DataSource;
 
 import org.junit.jupiter.api.AfterAll;
@@ -28,6 +28,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.util.StringUtils;
 
 import io.processhub.ProcessHubOperations;
+import io.processhub.ProcessReference;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
@@ -99,6 +100,19 @@ class CallCostTests {
 	@Test
 	void transactionalCallAddsOneRoundTripToItsCommit() {
 		assertThat(requests(() -> journal("resident-0").book("a"))).hasSize(2).last().matches(DatabaseRelay::isCommit);
+	}
+
+	@Test
+	void costOfACallDoesNotGrowWithTheNumberOfKeys() {
+		ProcessReference process = this.cluster.bean(ProcessHubOperations.class).reference("resident-keyed");
+		IntConsumer call = (key) -> process.withIdempotencyKey("key-" + key).as(Journal.class).entries();
+		IntStream.range(0, 100).forEach(call);
+		List<String> early = this.cluster.relay().requestsDuring(() -> IntStream.range(100, 200).forEach(call));
+		IntStream.range(200, 500).forEach(call);
+		List<String> late = this.cluster.relay().requestsDuring(() -> IntStream.range(500, 600).forEach(call));
+		// The margins allow for the validation of connections
+		assertThat(late).hasSizeBetween(200, 220);
+		assertThat(String.join("", late).length()).isLessThan(String.join("", early).length() * 11 / 10);
 	}
 
 	@Test

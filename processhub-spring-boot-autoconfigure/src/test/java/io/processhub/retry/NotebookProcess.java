@@ -130,4 +130,9 @@ abstract class NotebookProcess implements Notebook {
 
 	}
 
+	@HubProcess(value = "projected", onDemand = "projected*", durable = Durability.STORE, atomic = true)
+	static class Projected extends WithFields {
+
+	}
+
 }
