@@ -6,6 +6,7 @@
 package io.processhub.examples.results;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -61,6 +62,19 @@ class BookingTests {
 	@Test
 	void tourAddsUpTheResultsOfItsChildren() {
 		assertThat(bookTour(1, 2, 3).join()).isEqualTo(120);
+	}
+
+	@Test
+	void emptyTourCostsNothing() {
+		assertThat(bookTour()).succeedsWithin(ProcessHubTester.PATIENCE).isEqualTo(0);
+	}
+
+	@Test
+	void tourIsBookedOnlyOnce(@Autowired ManualTime time) {
+		bookTour(1).join();
+		time.advance(Duration.ofMinutes(2));
+		assertThatThrownBy(this.hub.call("tour-1", new Tour(List.of(new Reserve(1))))::join)
+			.hasMessageContaining("already been booked");
 	}
 
 	@Test

@@ -35,10 +35,6 @@ class BoxOffice {
 
 	record Tour(List<Reserve> shows) {
 
-		Tour {
-			Assert.notEmpty(shows, "A tour needs a show");
-		}
-
 	}
 
 }

@@ -7,6 +7,8 @@ package io.processhub.examples.results;
 
 import java.util.UUID;
 
+import org.springframework.util.Assert;
+
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnFailure;
 import io.processhub.annotation.OnMessage;
@@ -24,14 +26,20 @@ import static io.processhub.annotation.Durability.STORE;
 /**
  * A fan-out to child workflows.
  */
+@SuppressWarnings("NullAway.Init")
 @HubProcess(value = "tour", onDemand = "tour-*", durable = STORE, atomic = true, idle = "1m", expireAfter = "30d")
 class TourProcess {
 
 	@ProcessState
-	int price;
+	Integer price;
 
 	@OnMessage
 	void book(Tour tour, ProcessContext context) {
+		Assert.state(this.price == null, "The tour has already been booked");
+		this.price = 0;
+		if (tour.shows().isEmpty()) {
+			context.complete(0);
+		}
 		RequestOptions child = RequestOptions.named("show").untilComplete();
 		tour.shows().forEach((reserve) -> context.request("booking-" + UUID.randomUUID(), reserve, child));
 	}
