@@ -11,8 +11,6 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.SendOptions;
-import io.processhub.propagation.Propagation;
-import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * The {@link ProcessProxy.Target} of a durable reference. Sends every message as a
@@ -24,22 +22,7 @@ import io.processhub.supervisor.definition.ProcessType;
  * @param options the options for every message
  */
 record DurableTarget(ReferenceTarget delegate, @Nullable Class<?> interfaceType,
-		SendOptions options) implements ProcessProxy.Target {
-
-	@Override
-	public String id() {
-		return this.delegate.id();
-	}
-
-	@Override
-	public String hub() {
-		return this.delegate.hub();
-	}
-
-	@Override
-	public @Nullable ProcessType type() {
-		return this.delegate.type();
-	}
+		SendOptions options) implements DelegatingTarget {
 
 	@Override
 	public CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> replyType) {
@@ -56,11 +39,6 @@ record DurableTarget(ReferenceTarget delegate, @Nullable Class<?> interfaceType,
 	@Override
 	public CompletableFuture<?> sendAsync(Object message) {
 		return this.delegate.sendDurable(this.interfaceType, message, this.options);
-	}
-
-	@Override
-	public Propagation propagation() {
-		return this.delegate.propagation();
 	}
 
 	@Override

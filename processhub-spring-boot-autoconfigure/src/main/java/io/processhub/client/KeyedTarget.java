@@ -10,9 +10,7 @@ import java.util.concurrent.Flow;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.KeyedCall;
-import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MethodInvocation;
 
 /**
@@ -22,24 +20,9 @@ import io.processhub.supervisor.handler.MethodInvocation;
  * @param delegate the target that delivers the calls
  * @param key the key of every call
  */
-record KeyedTarget(ReferenceTarget delegate, String key) implements ProcessProxy.Target {
+record KeyedTarget(ReferenceTarget delegate, String key) implements DelegatingTarget {
 
 	static final String SEND_REMEDY = "Make a call, or send a durable message with SendOptions.durable().key(key)";
-
-	@Override
-	public String id() {
-		return this.delegate.id();
-	}
-
-	@Override
-	public String hub() {
-		return this.delegate.hub();
-	}
-
-	@Override
-	public @Nullable ProcessType type() {
-		return this.delegate.type();
-	}
 
 	@Override
 	public CompletableFuture<@Nullable Object> call(Object message, @Nullable Class<?> replyType) {
@@ -56,11 +39,6 @@ record KeyedTarget(ReferenceTarget delegate, String key) implements ProcessProxy
 	public void send(Object message) {
 		throw new UnsupportedOperationException(
 				"withIdempotencyKey() does not apply to a one-way message. " + SEND_REMEDY);
-	}
-
-	@Override
-	public Propagation propagation() {
-		return this.delegate.propagation();
 	}
 
 }

@@ -5,13 +5,9 @@
 
 package io.processhub.engine.messages;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import org.springframework.util.Assert;
@@ -39,14 +35,13 @@ public final class CallReplies {
 
 	private final PayloadCodec codec;
 
-	private final Queue<Read> waiting = new ArrayDeque<>();
-
-	private int queries;
+	private final RequestBatcher<String, Map<String, byte[]>> reads;
 
 	public CallReplies(HubContext context, MessageTable table, PayloadCodec codec) {
 		this.context = context;
 		this.table = table;
 		this.codec = codec;
+		this.reads = new RequestBatcher<>(Runnable::run, MAX_QUERIES, BATCH_SIZE, this::query);
 	}
 
 	/**
@@ -61,52 +56,12 @@ public final class CallReplies {
 	}
 
 	private CompletionStage<Optional<byte[]>> read(String key) {
-		Read read = new Read(key, new CompletableFuture<>());
-		synchronized (this) {
-			this.waiting.add(read);
-		}
-		queryNext();
-		return read.result();
-	}
-
-	private void queryNext() {
-		List<Read> batch = new ArrayList<>();
-		synchronized (this) {
-			if (this.queries == MAX_QUERIES || this.waiting.isEmpty()) {
-				return;
-			}
-			this.queries++;
-			while (batch.size() < BATCH_SIZE && !this.waiting.isEmpty()) {
-				batch.add(this.waiting.remove());
-			}
-		}
-		query(batch.stream().map(Read::key).distinct().toList()).whenComplete((bodies, failure) -> {
-			synchronized (this) {
-				this.queries--;
-			}
-			queryNext();
-			for (Read read : batch) {
-				if (failure != null) {
-					read.result().completeExceptionally(failure);
-				}
-				else {
-					read.result().complete(Optional.ofNullable(bodies.get(read.key())));
-				}
-			}
-		});
+		return this.reads.submit(key).thenApply((bodies) -> Optional.ofNullable(bodies.get(key)));
 	}
 
 	private CompletionStage<Map<String, byte[]>> query(List<String> keys) {
-		try {
-			return this.table.query((store, hub) -> this.table.workflows().findCallReplies(hub, keys));
-		}
-		catch (RuntimeException ex) {
-			return CompletableFuture.failedStage(ex);
-		}
-	}
-
-	private record Read(String key, CompletableFuture<Optional<byte[]>> result) {
-
+		return this.table
+			.query((store, hub) -> this.table.workflows().findCallReplies(hub, keys.stream().distinct().toList()));
 	}
 
 }

@@ -8,15 +8,9 @@ package io.processhub.engine.messages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 
 /**
@@ -25,46 +19,32 @@ import io.processhub.engine.support.HubContext;
  */
 final class RunRecords {
 
-	private final Queue<Read> reads = new ConcurrentLinkedQueue<>();
+	private final RequestBatcher<List<Long>, Map<Long, String>> reads;
 
-	private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
-
-	private final CoalescingTask readTask;
-
-	private final CoalescingTask writeTask;
+	private final RequestBatcher<Write, Boolean> writes;
 
 	private final MessageTable table;
 
 	RunRecords(HubContext context, MessageTable table) {
 		this.table = table;
-		this.readTask = new CoalescingTask(context.background(), "Reading recorded starts", this::readNext);
-		this.writeTask = new CoalescingTask(context.background(), "Recording starts", this::writeNext);
+		this.reads = new RequestBatcher<>(context.background(), 1, ReservedRead.MAX_PROCESSES, this::readAll);
+		this.writes = new RequestBatcher<>(context.background(), 1, ReservedRead.MAX_PROCESSES, this::writeAll);
 	}
 
 	/**
 	 * Return the records of those of the given messages that are still waiting.
 	 */
 	CompletionStage<Map<Long, RunRecord>> read(List<Long> ids) {
-		Read read = new Read(ids, new CompletableFuture<>());
-		this.reads.add(read);
-		this.readTask.trigger();
-		return read.query()
-			.thenCompose((query) -> query)
+		return this.reads.submit(ids)
 			.thenApply((errors) -> ids.stream()
 				.filter(errors::containsKey)
 				.collect(Collectors.toMap((id) -> id, (id) -> RunRecord.parse(errors.getOrDefault(id, "")))))
 			.exceptionallyCompose((failure) -> this.table.retry(failure, () -> read(ids)));
 	}
 
-	private CompletionStage<?> readNext() {
-		List<Read> batch = take(this.reads, this.readTask);
-		if (batch.isEmpty()) {
-			return CompletableFuture.completedStage(null);
-		}
-		List<Long> ids = batch.stream().flatMap((read) -> read.ids().stream()).distinct().toList();
-		CompletionStage<Map<Long, String>> query = this.table
-			.query((store, hub) -> this.table.workflows().findErrors(hub, ids));
-		return query.whenComplete((errors, failure) -> batch.forEach((read) -> read.query().complete(query)));
+	private CompletionStage<Map<Long, String>> readAll(List<List<Long>> batch) {
+		List<Long> ids = batch.stream().flatMap(List::stream).distinct().toList();
+		return this.table.query((store, hub) -> this.table.workflows().findErrors(hub, ids));
 	}
 
 	/**
@@ -72,44 +52,22 @@ final class RunRecords {
 	 * row does not hold up other messages.
 	 */
 	CompletionStage<Boolean> write(long id, RunRecord record) {
-		Write write = new Write(id, MessageTable.toStorable(record.text()), new CompletableFuture<>());
-		this.writes.add(write);
-		this.writeTask.trigger();
-		return write.change()
-			.thenCompose((change) -> change)
+		Write write = new Write(id, MessageTable.toStorable(record.text()));
+		return this.writes.submit(write)
 			.exceptionallyCompose(
 					(failure) -> this.table.changeWithRetries((store, hub) -> MessageTable.writeError(write.text(),
 							new RunRecord(record.starts(), record.probedAt(), "").text(),
 							(text) -> this.table.workflows().replaceErrors(hub, Map.of(id, text)))));
 	}
 
-	private CompletionStage<?> writeNext() {
-		List<Write> batch = take(this.writes, this.writeTask);
-		if (batch.isEmpty()) {
-			return CompletableFuture.completedStage(null);
-		}
+	private CompletionStage<Boolean> writeAll(List<Write> batch) {
 		Map<Long, String> errors = new HashMap<>();
 		batch.forEach((write) -> errors.put(write.id(), write.text()));
-		CompletionStage<Boolean> change = this.table
-			.change((store, hub) -> this.table.workflows().replaceErrors(hub, errors));
-		return change.whenComplete((written, failure) -> batch.forEach((write) -> write.change().complete(change)));
+		return this.table.change((store, hub) -> this.table.workflows().replaceErrors(hub, errors));
 	}
 
-	private static <T> List<T> take(Queue<T> requests, CoalescingTask task) {
-		List<T> batch = Stream.generate(requests::poll)
-			.limit(ReservedRead.MAX_PROCESSES)
-			.takeWhile(Objects::nonNull)
-			.toList();
-		if (!requests.isEmpty()) {
-			task.trigger();
-		}
-		return batch;
-	}
+	private record Write(long id, String text) {
 
-	private record Read(List<Long> ids, CompletableFuture<CompletionStage<Map<Long, String>>> query) {
-	}
-
-	private record Write(long id, String text, CompletableFuture<CompletionStage<Boolean>> change) {
 	}
 
 }
