@@ -47,12 +47,14 @@ final class DashboardRoutes {
 	 * path with the actuator endpoint, these names take precedence, so the endpoint
 	 * cannot show a hub that has one of them as its id.
 	 */
-	static final List<String> PARTS = List.of("actions.js", "cells.js", "charts.js", "columns.js", "dashboard.css",
-			"dashboard.js", "details.js", "elements.js", "icon.svg", "listing.js", "overview.css", "overview.js",
-			"requests.js", "search.js", "store.js", "words.js", "hubs", "events", "process", "search", "places",
-			"names", "move", "drain", "undrain", "list-messages", "list-stored", "stored-state", "repeat-message",
-			"drop-message", "load-report", "retry-messages", "open-requests", "list-reminders", "repeat-reminder",
-			"drop-reminder");
+	static final List<String> PARTS = List.of("""
+			actions.js address.js dashboard.css dashboard.js elements.js icon.svg listing.js words.js hubs
+			details.js requests.js search.js process search open-requests stored-state places
+			cells.js columns.js events names move drain undrain
+			charts.js overview.css overview.js load-report
+			list-stored list-reminders repeat-reminder drop-reminder
+			store.js list-messages repeat-message drop-message retry-messages
+			""".split("\\s+"));
 
 	static final DashboardResponse TOO_MANY_VIEWERS = DashboardResponse.text(HttpURLConnection.HTTP_UNAVAILABLE,
 			"Too many pages are connected, or this node is shutting down.");

@@ -187,7 +187,7 @@ final class DashboardStore {
 		}).writeToString(page));
 	}
 
-	private DashboardResponse await(Supplier<CompletableFuture<DashboardResponse>> request) {
+	DashboardResponse await(Supplier<CompletableFuture<DashboardResponse>> request) {
 		DashboardResponse timedOut = DashboardResponse.text(HttpURLConnection.HTTP_UNAVAILABLE,
 				"The database has not answered in time. It may still carry out the request.");
 		try {

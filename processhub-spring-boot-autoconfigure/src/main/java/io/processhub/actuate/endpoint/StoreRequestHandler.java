@@ -121,7 +121,7 @@ final class StoreRequestHandler {
 				: notFound(missing));
 	}
 
-	private <T> WebEndpointResponse<Object> await(Supplier<CompletableFuture<T>> request,
+	<T> WebEndpointResponse<Object> await(Supplier<CompletableFuture<T>> request,
 			Function<T, WebEndpointResponse<Object>> toResponse) {
 		WebEndpointResponse<Object> timedOut = EndpointResponses.error(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
 				"The database has not answered in time. It may still carry out the request");

@@ -1,3 +1,4 @@
+import { navigate, parameters } from "./address.js";
 import { Columns } from "./columns.js";
 import { Details } from "./details.js";
 import { ask, byId, element } from "./elements.js";
@@ -13,16 +14,18 @@ const kinds = [["running", /[rRx]/g, "running"], ["passive", /p/gi, "standing by
 	["waiting", /w/gi, "waiting for their node"], ["arrived", /[RPFW]/g, "just arrived"], ["restarted", /x/g, "just restarted"]];
 
 const choice = byId("hub");
-const details = new Details(remember, locate, () => columns.open ? columns.targets() : []);
+const details = new Details(() => {}, locate, () => columns.open ? columns.targets() : []);
 const open = (process) => details.open(choice.value, process);
 const columns = new Columns(() => choice.value, open);
 const search = new Search(() => choice.value, open, (found) => columns.mark(found));
 const overview = new Overview(() => choice.value, open, () => columns.open);
 const tabs = document.querySelectorAll("nav button");
-const listings = new Map();
+/** The pages by the id of their main element. A page has the optional methods open(parameters) and close(). */
+const pages = new Map();
 
-let page = "overview";
+let page = null;
 let stream = null;
+let connectedHub = null;
 let heardAt = 0;
 let nodes = 0;
 let latest = null;
@@ -31,6 +34,7 @@ let problems = null;
 function connect() {
 	stream?.close();
 	heardAt = Date.now();
+	connectedHub = choice.value;
 	stream = new EventSource(`events?${new URLSearchParams({ hub: choice.value })}`);
 	stream.addEventListener("hub", (event) => update(JSON.parse(event.data)));
 	stream.addEventListener("beat", heard);
@@ -133,29 +137,37 @@ async function locate(process) {
 	columns.pin(places ? Object.fromEntries(process.instances.map(({ nodeId }) => [nodeId, places[nodeId]])) : {});
 }
 
-function turnTo(name) {
-	page = listings.has(name) || name === "cluster" ? name : "overview";
-	for (const tab of tabs) {
-		tab.setAttribute("aria-current", tab.value === page ? "page" : "false");
-		byId(tab.value).hidden = tab.value !== page;
-	}
-	// The lists are not live, and the search finds only what is awake
-	byId("finder").hidden = byId("connection").hidden = listings.has(page);
-	listings.get(page)?.open();
-	overview.show(page === "overview");
-	remember();
+function register({ open: writable, states }) {
+	const hub = () => choice.value;
+	pages.set("overview", { open: () => overview.show(true), close: () => overview.show(false) });
+	pages.set("cluster", {});
+	pages.set("process", { open: ({ id }) => open(id), close: () => details.close() });
+	pages.set("stored", storedProcesses(hub, states));
+	pages.set("messages", durableMessages(hub, writable));
+	pages.set("reminders", failedReminders(hub, writable));
 }
 
-/** Keeps hub, page and process in the address, so that it can be passed on. */
-function remember() {
-	const parameters = new URLSearchParams({ hub: choice.value });
-	if (page !== "overview") {
-		parameters.set("page", page);
+/** Shows the hub and the page that the URL names. */
+function route(known) {
+	const { hub, page: name, ...values } = parameters();
+	choice.value = known.hubs.includes(hub) ? hub : known.primary;
+	if (choice.value !== connectedHub) {
+		columns.clear();
+		latest = null;
+		connect();
 	}
-	if (details.process !== null) {
-		parameters.set("process", details.process);
+	pages.get(page)?.close?.();
+	page = pages.has(name) ? name : "overview";
+	// Links of earlier releases name a process without its page
+	if (values.process && ["overview", "cluster"].includes(page)) {
+		page = "process";
+		values.id = values.process;
 	}
-	history.replaceState(null, "", `${location.pathname}${location.search}#${parameters}`);
+	tabs.forEach((tab) => tab.setAttribute("aria-current", tab.value === page ? "page" : "false"));
+	document.querySelectorAll("main").forEach((main) => { main.hidden = main.id !== page; });
+	// The lists are not live
+	byId("connection").hidden = byId(page)?.matches(".listing");
+	pages.get(page).open?.(values);
 }
 
 async function begin() {
@@ -165,22 +177,12 @@ async function begin() {
 		return;
 	}
 	columns.open = known.open === true;
-	const wanted = new URLSearchParams(location.hash.slice(1));
 	choice.replaceChildren(...known.hubs.map((hub) => element("option", {}, hub)));
-	choice.value = known.hubs.includes(wanted.get("hub")) ? wanted.get("hub") : known.primary;
 	byId("hub-choice").hidden = known.hubs.length === 1;
-	choice.addEventListener("change", () => {
-		details.close();
-		columns.clear();
-		latest = null;
-		turnTo(page);
-		connect();
-	});
-	listings.set("stored", storedProcesses(() => choice.value, known.states));
-	listings.set("messages", durableMessages(() => choice.value, known.open));
-	listings.set("reminders", failedReminders(() => choice.value, known.open));
-	tabs.forEach((tab) => tab.addEventListener("click", () => turnTo(tab.value)));
-	turnTo(wanted.get("page") ?? (wanted.has("process") ? "cluster" : "overview"));
+	choice.addEventListener("change", () => navigate(page === "process" ? "overview" : page));
+	register(known);
+	tabs.forEach((tab) => tab.addEventListener("click", () => navigate(tab.value)));
+	addEventListener("popstate", () => route(known));
 	// Nothing is sent to a page that nobody sees
 	document.addEventListener("visibilitychange", () => {
 		overview.show(page === "overview");
@@ -193,10 +195,7 @@ async function begin() {
 		}
 	});
 	setInterval(tick, 1000);
-	connect();
-	if (wanted.has("process")) {
-		open(wanted.get("process"));
-	}
+	route(known);
 }
 
 begin();
