@@ -97,6 +97,26 @@ public record TaskType(String name, Class<?> argumentType, HandlerMethod method,
 		return (end > 0) ? processId.substring(PREFIX.length(), end) : null;
 	}
 
+	/**
+	 * Return the key in the id of a queue, which is empty if the task has only one queue.
+	 */
+	public static String keyOf(String queueId) {
+		return queueId.substring(queueId.indexOf(':', PREFIX.length()) + 1);
+	}
+
+	/**
+	 * Describe the recipient of a message for a log line or an exception, as in
+	 * {@code task 'charge' (key 'acme')} or {@code process 'order-1'}.
+	 */
+	public static String describe(String processId) {
+		String name = nameOf(processId);
+		if (name == null) {
+			return "process '" + processId + "'";
+		}
+		String key = keyOf(processId);
+		return "task '" + name + "'" + (key.isEmpty() ? "" : " (key '" + key + "')");
+	}
+
 	public String typeName() {
 		return PREFIX + this.name;
 	}

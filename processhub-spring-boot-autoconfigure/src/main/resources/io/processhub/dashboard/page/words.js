@@ -19,6 +19,18 @@ export function processes(value) {
 	return value === 1 ? "1 process" : `${count(value)} processes`;
 }
 
+/** Returns the name and the key of the task to which a process id or type belongs, or null if it is not that of a task queue. */
+export function taskOf(id) {
+	const [, name, key = ""] = /^processhub\.task:([^:]+)(?::(.*))?$/.exec(id) ?? [];
+	return name ? { name, key } : null;
+}
+
+/** Returns the text for a process id or type, which names the task in the case of a task queue. */
+export function displayName(id) {
+	const task = taskOf(id);
+	return task ? `task ${task.name}${task.key ? ` (${task.key})` : ""}` : id;
+}
+
 export function period(millis) {
 	const [size, unit] = [[86_400_000, "d"], [3_600_000, "h"], [60_000, "min"]].find(([each]) => millis >= 2 * each) ?? [1000, "s"];
 	return `${count(Math.floor(millis / size))} ${unit}`;
@@ -42,7 +54,7 @@ function lost({ process, count: all, withoutState }) {
 
 /** Says what happened, to one process or to many. */
 export function describe(event) {
-	const what = event.process ?? processes(event.count);
+	const what = event.process ? displayName(event.process) : processes(event.count);
 	switch (event.kind) {
 		case "NODE_JOINED": return `${event.node} joined`;
 		case "NODE_LEFT": return `${event.node} handed over its processes and left`;
