@@ -40,6 +40,30 @@ public record NewMessage(String processId, @Nullable String key, String name, by
 	 */
 	public static final String CALL_REPLY_NAME = "processhub.call-reply";
 
+	private static final String JOURNAL_ENTRY_NAME = "processhub.journal-entry";
+
+	/**
+	 * Create an entry for the journal of a process. Only a store that has a
+	 * {@link JournalStore} receives such a change.
+	 * @param processId the process id
+	 * @param body the serialized entry
+	 * @param time the time of the entry, which becomes {@link #sentAt()}
+	 * @param expiresAt the end of the retention, which becomes {@link #dueAt()}
+	 * @return the entry
+	 */
+	public static NewMessage journalEntry(String processId, byte[] body, Instant time, Instant expiresAt) {
+		return new NewMessage(processId, null, JOURNAL_ENTRY_NAME, body, time, expiresAt);
+	}
+
+	/**
+	 * Return whether this is an {@linkplain #journalEntry entry for a journal}, which is
+	 * never delivered.
+	 * @return whether the change belongs in the journal
+	 */
+	public boolean isJournalEntry() {
+		return JOURNAL_ENTRY_NAME.equals(this.name);
+	}
+
 	/**
 	 * Return whether this is the reply to a call with an idempotency key. Such a message
 	 * is never delivered, and expires at its due time.

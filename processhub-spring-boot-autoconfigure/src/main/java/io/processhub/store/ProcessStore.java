@@ -244,6 +244,16 @@ public interface ProcessStore {
 	}
 
 	/**
+	 * Return the store for journals, which also requires {@link #messages()}. This method
+	 * does not block.
+	 * @return the journal store, or {@code null} (the default) if journals are not
+	 * supported
+	 */
+	default @Nullable JournalStore journal() {
+		return null;
+	}
+
+	/**
 	 * Return the clock of the database, which all nodes then follow for the due times of
 	 * messages and reminders. This method does not block, but reading the clock may. Each
 	 * hub reads the clock when it starts, and about twice a minute.

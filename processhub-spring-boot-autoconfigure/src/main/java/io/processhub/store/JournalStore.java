@@ -1,0 +1,86 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BiPredicate;
+
+/**
+ * Stores the journals of processes. Implementations must be thread-safe and may block.
+ * <p>
+ * Most entries arrive as {@linkplain NewMessage#journalEntry changes} of a
+ * {@link StateCommit}, through {@link MessageStore#save} or
+ * {@link StoreTransaction#saveWithMessages}. The store must append such a change to the
+ * journal instead of adding a message. Like every change, an entry is fenced with its
+ * state and applied only once.
+ *
+ * @since 0.1.0
+ */
+public interface JournalStore {
+
+	/**
+	 * Prepare the store for writing entries. Called at startup if a process type has a
+	 * journal. The other methods must work without this call, because other nodes or an
+	 * earlier version of the application may have written entries.
+	 * @throws UnsupportedOperationException if entries cannot be written, with a message
+	 * that names the remedy
+	 */
+	default void initialize() {
+	}
+
+	/**
+	 * Append entries that belong to no save, such as the actions of operators. An entry
+	 * is skipped if its process does not exist or has been removed, so that it cannot
+	 * outlive an erasure. To make a retry harmless, an entry is also skipped if a recent
+	 * entry of its process has the same time and body.
+	 * @param hub the hub id
+	 * @param entries the {@linkplain NewMessage#journalEntry entries}
+	 */
+	void append(String hub, List<NewMessage> entries);
+
+	/**
+	 * Read a page of the journal of a process. Expired entries are included until they
+	 * have been {@linkplain #deleteExpired deleted}.
+	 * @param hub the hub id
+	 * @param processId the process id
+	 * @param before the id to begin below, or {@link Long#MAX_VALUE} for the first page
+	 * @param limit the maximum number of entries
+	 * @return the entries, the newest first
+	 */
+	List<StoredJournalEntry> read(String hub, String processId, long before, int limit);
+
+	/**
+	 * Delete some of the entries of the given processes. The hub repeats the call for the
+	 * rest.
+	 * @param hub the hub id
+	 * @param processIds the process ids
+	 * @return whether entries may remain
+	 */
+	boolean delete(String hub, Collection<String> processIds);
+
+	/**
+	 * Delete some of the expired entries of all hubs. The hub repeats the call for the
+	 * rest.
+	 * @param now the current time
+	 * @return whether expired entries may remain
+	 */
+	boolean deleteExpired(Instant now);
+
+	/**
+	 * Remove processes as {@link WorkflowProcessStore#removeIf} does, and delete their
+	 * journals in the same commit. Any other removal keeps the journal.
+	 * @param hub the hub id
+	 * @param ids the process ids
+	 * @param condition receives each process that has not been removed yet, and whether
+	 * the process is passivated
+	 * @return the processes that this call has removed
+	 */
+	List<StoredProcess> removeWithJournalIf(String hub, Collection<String> ids,
+			BiPredicate<StoredProcess, Boolean> condition);
+
+}
