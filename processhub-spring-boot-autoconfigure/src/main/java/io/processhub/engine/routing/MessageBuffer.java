@@ -41,6 +41,7 @@ import io.processhub.memory.MemoryBudget;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.time.Backoff;
+import io.processhub.time.HubScheduler.Cancellable;
 
 /**
  * Buffers messages for processes that cannot be reached now, in one FIFO queue for each
@@ -240,7 +241,8 @@ final class MessageBuffer {
 	 * Retry the queue of a process, because its record has changed.
 	 */
 	void retry(String id) {
-		if (!this.queues.isEmpty() && this.queues.containsKey(id)) {
+		Queue queue = this.queues.isEmpty() ? null : this.queues.get(id);
+		if (queue != null && mayDrain(id, queue)) {
 			this.context.background().execute(() -> drain(id));
 		}
 	}
@@ -254,7 +256,7 @@ final class MessageBuffer {
 
 	private void drain(String id) {
 		Queue queue = this.queues.get(id);
-		if (queue == null || (mustWait(id, queue) && queue.delivery == null) || !queue.tryBeginDrain()) {
+		if (queue == null || !mayDrain(id, queue) || !queue.tryBeginDrain()) {
 			return;
 		}
 		Attempt result = Attempt.DONE;
@@ -278,6 +280,10 @@ final class MessageBuffer {
 		else {
 			scheduleRetry(id, queue, result);
 		}
+	}
+
+	private boolean mayDrain(String id, Queue queue) {
+		return !mustWait(id, queue) || queue.delivery != null;
 	}
 
 	/**
@@ -411,8 +417,9 @@ final class MessageBuffer {
 			queue.creatingSince = this.context.now();
 			queue.creating = true;
 		}
-		this.context.scheduler().schedule(START_TIMEOUT, () -> retry(id));
+		Cancellable timeout = this.context.scheduler().schedule(START_TIMEOUT, () -> retry(id));
 		this.creator.create(spec).whenComplete((created, failure) -> {
+			timeout.cancel();
 			if (failure != null) {
 				failAll(id, (message) -> message.fail((onDemand != null || message.creation() != null)
 						? FailureCode.unwrap(failure) : this.context.notFoundException(spec.id())));
