@@ -128,7 +128,7 @@ public final class RenamedClasses {
 		}
 	}
 
-	private static boolean isOfJdk(Class<?> type) {
+	public static boolean isOfJdk(Class<?> type) {
 		return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
 	}
 

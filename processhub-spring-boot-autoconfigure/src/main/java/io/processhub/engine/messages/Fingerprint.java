@@ -41,6 +41,7 @@ import io.processhub.client.ProcessProxy;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.supervisor.handler.MethodInvocation;
 import io.processhub.value.FieldNames;
+import io.processhub.value.RenamedClasses;
 import io.processhub.value.StoredNames;
 
 /**
@@ -137,7 +138,8 @@ final class Fingerprint {
 			return nameOf(constant.getDeclaringClass()) + "." + nameOf(constant);
 		}
 		boolean textual = value instanceof ProcessReference || ProcessProxy.of(value) != null
-				|| (isJdk(value.getClass()) && TEXTUAL.stream().anyMatch((type) -> type.isInstance(value)));
+				|| (RenamedClasses.isOfJdk(value.getClass())
+						&& TEXTUAL.stream().anyMatch((type) -> type.isInstance(value)));
 		return textual ? value.toString() : null;
 	}
 
@@ -167,7 +169,7 @@ final class Fingerprint {
 		else if (value instanceof Optional<?> optional) {
 			add(digest, optional.orElse(null));
 		}
-		else if (isJdk(value.getClass())) {
+		else if (RenamedClasses.isOfJdk(value.getClass())) {
 			addBytes(digest, 'j', this.codec.encode(value));
 		}
 		else {
@@ -204,11 +206,8 @@ final class Fingerprint {
 
 	private static boolean isContent(Field field) {
 		return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0 && !field.isSynthetic()
-				&& !isJdk(field.getDeclaringClass()) && !field.getType().getName().equals("kotlin.Lazy");
-	}
-
-	private static boolean isJdk(Class<?> type) {
-		return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
+				&& !RenamedClasses.isOfJdk(field.getDeclaringClass())
+				&& !field.getType().getName().equals("kotlin.Lazy");
 	}
 
 	private static String nameOf(Class<?> type) {
