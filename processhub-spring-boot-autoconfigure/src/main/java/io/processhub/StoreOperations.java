@@ -45,6 +45,26 @@ public interface StoreOperations {
 	}
 
 	/**
+	 * Read the 100 newest entries in the journal of a process, newest first.
+	 * @param id the id of the process
+	 * @return a future of the page
+	 * @see #journal(JournalQuery)
+	 */
+	default CompletableFuture<StoredPage<JournalEntry>> journal(String id) {
+		return journal(JournalQuery.of(id));
+	}
+
+	/**
+	 * Read a page of the {@linkplain io.processhub.annotation.HubProcess#journal()
+	 * journal} of a process from the database, without activating the process.
+	 * @param query the process, the order and the page
+	 * @return a future of the page, which is empty if the process has no journal
+	 */
+	default CompletableFuture<StoredPage<JournalEntry>> journal(JournalQuery query) {
+		throw DefaultMethods.notImplemented(this, "journal");
+	}
+
+	/**
 	 * Call {@link io.processhub.process.StateProjection#update} with the stored state of
 	 * each process of a type, for example after a projection has been added or changed.
 	 * The processes are handled a few at a time on this node, and none is activated.

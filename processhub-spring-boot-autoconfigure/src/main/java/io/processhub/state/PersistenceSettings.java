@@ -21,9 +21,11 @@ import io.processhub.annotation.Durability;
  * class has none
  * @param projection the projections of the state, or {@code null} if there are none
  * @param atomic whether the changes of a failed handler are undone
+ * @param journal the settings of the journal, or {@code null} if the type keeps none
  */
 public record PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json,
-		@Nullable StateAccess access, @Nullable Projection projection, boolean atomic) {
+		@Nullable StateAccess access, @Nullable Projection projection, boolean atomic,
+		@Nullable JournalSettings journal) {
 
 	/**
 	 * The settings of a type whose state is lost with its node.
@@ -42,6 +44,11 @@ public record PersistenceSettings(Durability durability, int version, @Nullable 
 	public PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json,
 			@Nullable StateAccess access, @Nullable Projection projection) {
 		this(durability, version, json, access, projection, false);
+	}
+
+	public PersistenceSettings(Durability durability, int version, @Nullable JsonStateSerializer json,
+			@Nullable StateAccess access, @Nullable Projection projection, boolean atomic) {
+		this(durability, version, json, access, projection, atomic, null);
 	}
 
 	/**

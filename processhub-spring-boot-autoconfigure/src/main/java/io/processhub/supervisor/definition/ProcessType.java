@@ -115,7 +115,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 
 	public ProcessType withDurability(Durability durability) {
 		return withPersistence(new PersistenceSettings(durability, this.states.version(), this.states.json(),
-				this.states.access(), this.states.projection(), this.states.atomic()));
+				this.states.access(), this.states.projection(), this.states.atomic(), this.states.journal()));
 	}
 
 	/**
@@ -123,7 +123,7 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	 */
 	public ProcessType withJsonSerializer(JsonStateSerializer json) {
 		return withPersistence(new PersistenceSettings(durability(), this.states.version(), json, this.states.access(),
-				this.states.projection(), this.states.atomic()));
+				this.states.projection(), this.states.atomic(), this.states.journal()));
 	}
 
 	/**
