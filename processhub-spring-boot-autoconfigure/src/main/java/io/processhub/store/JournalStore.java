@@ -10,6 +10,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.BiPredicate;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Stores the journals of processes. Implementations must be thread-safe and may block.
  * <p>
@@ -17,7 +19,7 @@ import java.util.function.BiPredicate;
  * {@link StateCommit}, through {@link MessageStore#save} or
  * {@link StoreTransaction#saveWithMessages}. The store must append such a change to the
  * journal instead of adding a message. Like every change, an entry is fenced with its
- * state and applied only once.
+ * state and applied only once. The entries of a commit belong to the saved process.
  *
  * @since 0.1.0
  */
@@ -44,15 +46,31 @@ public interface JournalStore {
 	void append(String hub, List<NewMessage> entries);
 
 	/**
-	 * Read a page of the journal of a process. Expired entries are included until they
-	 * have been {@linkplain #deleteExpired deleted}.
+	 * Record a failed attempt as {@link MessageStore#fail} does, and append entries in
+	 * the same commit. The entries are skipped if the message is not changed, so that a
+	 * retry is harmless. An entry is also skipped if its process does not exist or has
+	 * been removed.
+	 * @param hub the hub id
+	 * @param id the message id
+	 * @param attempts the number of failed attempts
+	 * @param error a description of the exception
+	 * @param retryAt the time of the next attempt, or {@code null} if there is none
+	 * @param entries the {@linkplain NewMessage#journalEntry entries}
+	 */
+	void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt, List<NewMessage> entries);
+
+	/**
+	 * Read a page of the journal of a process, without the entries that have expired.
 	 * @param hub the hub id
 	 * @param processId the process id
-	 * @param before the id to begin below, or {@link Long#MAX_VALUE} for the first page
+	 * @param after the last id of the previous page, or 0 for the first page
+	 * @param newestFirst whether the ids descend
 	 * @param limit the maximum number of entries
-	 * @return the entries, the newest first
+	 * @param now the current time
+	 * @return the entries
 	 */
-	List<StoredJournalEntry> read(String hub, String processId, long before, int limit);
+	List<StoredJournalEntry> read(String hub, String processId, long after, boolean newestFirst, int limit,
+			Instant now);
 
 	/**
 	 * Delete some of the entries of the given processes. The hub repeats the call for the
