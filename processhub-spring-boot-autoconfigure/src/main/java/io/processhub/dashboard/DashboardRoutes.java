@@ -54,6 +54,8 @@ final class DashboardRoutes {
 			charts.js overview.css overview.js load-report
 			list-stored list-reminders repeat-reminder drop-reminder
 			store.js list-messages repeat-message drop-message retry-messages
+			letters.css letters.js progress.js dead-letters repeat-dead-letters drop-dead-letters
+			bulk-operation stop-bulk-operation
 			""".split("\\s+"));
 
 	static final DashboardResponse TOO_MANY_VIEWERS = DashboardResponse.text(HttpURLConnection.HTTP_UNAVAILABLE,
@@ -73,12 +75,15 @@ final class DashboardRoutes {
 
 	private final DashboardStore store;
 
+	private final DashboardDeadLetters letters;
+
 	private final boolean readOnly;
 
 	DashboardRoutes(ProcessHubs hubs, DashboardFeed feed, boolean readOnly, boolean showStates) {
 		this.hubs = hubs;
 		this.feed = feed;
 		this.store = new DashboardStore(showStates, DashboardStore.TIMEOUT);
+		this.letters = new DashboardDeadLetters(hubs, this.store);
 		this.readOnly = readOnly;
 	}
 
@@ -163,6 +168,8 @@ final class DashboardRoutes {
 			case "/names" ->
 				json(Optional.ofNullable(this.feed.snapshot(hub.hubId()).nodes().get(request.parameter("node")))
 					.map((node) -> DashboardJson.writeNames(node, index(request.parameter("from")))));
+			case "/dead-letters" -> this.letters.summarize(request);
+			case "/bulk-operation" -> this.letters.progress(request);
 			default -> this.store.read(hub, request.path(), request::parameter).orElse(NOT_FOUND);
 		};
 	}
@@ -183,14 +190,12 @@ final class DashboardRoutes {
 		if (!this.hubs.ids().contains(request.hub())) {
 			return NOT_FOUND;
 		}
-		if (request.path().equals("/retry-messages")) {
-			return this.store.retry(this.hubs, request);
-		}
 		ProcessHubOperations hub = this.hubs.get(request.hub());
 		String id = request.parameter("id");
 		return DashboardActions.run(hub, request.path(), id, request.parameter("node"))
 			.map((result) -> DashboardResponse
 				.text(result.done() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_CONFLICT, result.text()))
+			.or(() -> this.letters.change(request))
 			.or(() -> this.store.change(hub, request.path(), id))
 			.orElse(NOT_FOUND);
 	}

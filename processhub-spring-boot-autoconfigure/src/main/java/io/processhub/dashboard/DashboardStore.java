@@ -21,17 +21,15 @@ import org.springframework.boot.json.JsonWriter;
 
 import io.processhub.FailedReminder;
 import io.processhub.MessageInfo;
-import io.processhub.MessageQuery;
-import io.processhub.MessageStatus;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
 import io.processhub.core.ProcessHubs;
-import io.processhub.diagnostics.Backlog;
 import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.ReportJson;
+import io.processhub.diagnostics.StatusWords;
 
 /**
  * Handles the dashboard requests that access the database: the overview, durable messages
@@ -137,15 +135,6 @@ final class DashboardStore {
 			.toCompletableFuture());
 	}
 
-	DashboardResponse retry(ProcessHubs hubs, DashboardRequest request) {
-		return await(() -> HubDiagnostics.of(hubs, request.hub())
-			.retry(Backlog.Key.toRetry(request.parameter("status"), request.parameter("message"),
-					request.parameter("exception")))
-			.thenApply((count) -> DashboardResponse.text(HttpURLConnection.HTTP_OK,
-					(count == 1) ? "1 message is delivered again." : count + " messages are delivered again."))
-			.toCompletableFuture());
-	}
-
 	private DashboardResponse change(Supplier<CompletableFuture<Boolean>> change, String subject, String done) {
 		return await(() -> change.get()
 			.thenApply((found) -> DashboardResponse.text(
@@ -155,16 +144,18 @@ final class DashboardStore {
 
 	private static CompletableFuture<DashboardResponse> messages(ProcessHubOperations hub,
 			UnaryOperator<String> parameters) {
-		MessageQuery query = new MessageQuery(MessageStatus.valueOf(parameters.apply("status")),
-				optional(parameters, "process"), optional(parameters, "cursor"), PAGE_SIZE);
-		return hub.messages(query).thenApply((page) -> write(page, MESSAGE));
+		return StatusWords
+			.listMessages(hub, parameters.apply("status"), optional(parameters, "process"),
+					optional(parameters, "cursor"), PAGE_SIZE)
+			.thenApply((page) -> write(page, MESSAGE));
 	}
 
 	private static CompletableFuture<DashboardResponse> processes(ProcessHubOperations hub,
 			UnaryOperator<String> parameters) {
 		String asleep = optional(parameters, "asleep");
-		StoredQuery query = new StoredQuery(optional(parameters, "type"), optional(parameters, "prefix"),
-				optional(parameters, "tag"), (asleep != null) ? Boolean.valueOf(asleep) : null,
+		StoredQuery query = new StoredQuery(
+				optional(parameters, "type"), optional(parameters, "prefix"), optional(parameters, "tag"), StatusWords
+					.parsePassivated(parameters.apply("status"), (asleep != null) ? Boolean.valueOf(asleep) : null),
 				optional(parameters, "cursor"), PAGE_SIZE);
 		return hub.stored(query).thenApply((page) -> write(page, PROCESS));
 	}

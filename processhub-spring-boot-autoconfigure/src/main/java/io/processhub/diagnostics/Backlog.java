@@ -7,7 +7,6 @@ package io.processhub.diagnostics;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -83,28 +82,13 @@ public record Backlog(List<Group> groups, List<TaskBacklog> tasks, boolean compl
 		 * not been attempted yet
 		 */
 		public static @Nullable Key of(MessageInfo message) {
-			String error = Objects.requireNonNullElse(message.error(), "");
-			String exception = error.split("[:\\s]", 2)[0];
+			String exception = FailureCause.exceptionOf(message);
 			return switch (message.status()) {
 				case WAITING -> new Key(Status.WAITING, message.name(), "");
 				case STUCK -> new Key(Status.STUCK, message.name(), "");
 				case FAILED -> new Key(Status.DEAD, message.name(), exception);
 				case DELAYED -> (message.attempts() > 0) ? new Key(Status.RETRYING, message.name(), exception) : null;
 			};
-		}
-
-		/**
-		 * Create the key of a group from the parameters of a retry request.
-		 * @throws IllegalArgumentException if a parameter is missing, or the status is
-		 * neither dead nor retrying
-		 */
-		public static Key toRetry(@Nullable String status, @Nullable String message, @Nullable String exception) {
-			if (message == null || message.isEmpty() || exception == null
-					|| !(Status.DEAD.label().equals(status) || Status.RETRYING.label().equals(status))) {
-				throw new IllegalArgumentException(
-						"Set the 'status' ('dead' or 'retrying'), the 'message' and the 'exception' of a group");
-			}
-			return new Key(Status.DEAD.label().equals(status) ? Status.DEAD : Status.RETRYING, message, exception);
 		}
 
 	}

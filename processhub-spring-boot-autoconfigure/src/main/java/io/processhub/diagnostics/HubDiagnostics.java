@@ -23,12 +23,10 @@ public interface HubDiagnostics extends WarningSource {
 	CompletionStage<HubReport> report();
 
 	/**
-	 * Make all messages of a group due now, and reset their attempt counts.
-	 * @param group the group, whose messages are dead or retrying
-	 * @return the number of messages
+	 * Return the bulk operations on dead letters.
 	 * @throws IllegalStateException if the hub has no table for durable messages
 	 */
-	CompletionStage<Long> retry(Backlog.Key group);
+	DeadLetters deadLetters();
 
 	/**
 	 * Read the open requests of a process from the store, without activating the process.

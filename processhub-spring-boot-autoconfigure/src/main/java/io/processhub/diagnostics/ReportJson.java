@@ -161,7 +161,7 @@ public final class ReportJson {
 	 * Create a JSON object from alternating names and values, omitting the entries whose
 	 * value is {@code null}.
 	 */
-	private static Map<String, Object> object(@Nullable Object... members) {
+	static Map<String, Object> object(@Nullable Object... members) {
 		Map<String, Object> json = new LinkedHashMap<>();
 		for (int i = 0; i < members.length; i += 2) {
 			Object value = members[i + 1];

@@ -7,6 +7,7 @@ package io.processhub.engine;
 
 import java.util.concurrent.CompletionStage;
 
+import io.processhub.diagnostics.DeadLetters;
 import io.processhub.engine.backlog.MessageBacklog;
 import io.processhub.engine.backlog.MessageGroups;
 import io.processhub.engine.backlog.UnhandledMessageCheck;
@@ -43,9 +44,9 @@ import io.processhub.engine.view.Cluster;
  */
 record DurableMessages(MessageTable table, CallReplies callReplies, WorkflowMessages workflows, DurableSender sender,
 		MessageWriter writer, MessageReader reader, MessageResults results, MessagePoller poller,
-		MessageBacklog backlog, ProcessResults processResults, MessageGroups groups, MessageNotifier notifier,
-		RequestSender requests, TaskDispatcher tasks, UnhandledMessageCheck check, ProcessEraser eraser,
-		AbsentRecipients absent, MessageDeletions deletions, LostRuns lostRuns) {
+		MessageBacklog backlog, ProcessResults processResults, MessageGroups groups, DeadLetters deadLetters,
+		MessageNotifier notifier, RequestSender requests, TaskDispatcher tasks, UnhandledMessageCheck check,
+		ProcessEraser eraser, AbsentRecipients absent, MessageDeletions deletions, LostRuns lostRuns) {
 
 	void start() {
 		this.tasks.start();

@@ -5,6 +5,7 @@
 
 package io.processhub.engine;
 
+import io.processhub.engine.backlog.DeadLetterService;
 import io.processhub.engine.backlog.MessageBacklog;
 import io.processhub.engine.backlog.MessageGroups;
 import io.processhub.engine.backlog.UnhandledMessageCheck;
@@ -75,13 +76,15 @@ final class DurableParts {
 		DurableSender sender = new DurableSender(hub.calls, table, writer, notifier,
 				new MessageReplacements(messages, tasks::currentMessageId), specs, observer, ports.propagation(),
 				ports.scheduler(), hub.settings.callTimeout());
+		MessageBacklog backlog = new MessageBacklog(messages, notifier);
+		MessageGroups groups = new MessageGroups(context, table, notifier);
 		return new DurableMessages(table, new CallReplies(context, table, ports.codec()), messages, sender, writer,
-				reader, results, new MessagePoller(context, hub.nodes, readiness, table, notifier),
-				new MessageBacklog(messages, notifier),
+				reader, results, new MessagePoller(context, hub.nodes, readiness, table, notifier), backlog,
 				new ProcessResults(context, messages, waiters,
 						new ResultAnnouncer(context, hub.nodes, hub.requests, waiters), parked),
-				new MessageGroups(context, table, notifier), notifier,
-				new RequestSender(context, sender, messages, notifier), tasks,
+				groups,
+				new DeadLetterService(context, table, backlog, () -> hub.nodes.cluster().quorum(), groups::forget),
+				notifier, new RequestSender(context, sender, messages, notifier), tasks,
 				new UnhandledMessageCheck(context, hub.registry, messages),
 				new ProcessEraser(messages, writer, hub.commands, specs), absent, deletions, lostRuns);
 	}

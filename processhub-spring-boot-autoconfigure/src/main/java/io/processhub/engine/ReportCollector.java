@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
 import io.processhub.diagnostics.Backlog;
+import io.processhub.diagnostics.DeadLetters;
 import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.HubReport;
 import io.processhub.diagnostics.MessageStatistics;
@@ -124,11 +125,8 @@ final class ReportCollector implements HubDiagnostics {
 	}
 
 	@Override
-	public CompletionStage<Long> retry(Backlog.Key group) {
-		if (!this.hub.nodes.cluster().quorum()) {
-			throw this.hub.context.noQuorumException(null);
-		}
-		return this.hub.messages().groups().retry(group);
+	public DeadLetters deadLetters() {
+		return this.hub.messages().deadLetters();
 	}
 
 	@Override

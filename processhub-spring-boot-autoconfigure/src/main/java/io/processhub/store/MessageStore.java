@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -175,6 +177,20 @@ public interface MessageStore {
 	 * message
 	 */
 	Optional<String> repeat(String hub, long id);
+
+	/**
+	 * {@linkplain #repeat Redrive} several messages, preferably in one commit that skips
+	 * those which have left the given status. The default implementation redrives one
+	 * message after the other.
+	 * @param hub the hub id
+	 * @param status the status with which the messages have just been listed,
+	 * {@code FAILED} or {@code DELAYED}
+	 * @param ids a few hundred distinct message ids at most
+	 * @return the ids of the redriven messages
+	 */
+	default Set<Long> repeatAll(String hub, MessageStatus status, List<Long> ids) {
+		return ids.stream().filter((id) -> repeat(hub, id).isPresent()).collect(Collectors.toSet());
+	}
 
 	/**
 	 * Delete a message that has not been handled.

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.processhub.store.MessageStore.Slice;
@@ -58,6 +59,28 @@ public interface WorkflowMessageStore extends MessageStore {
 	 * @param error a description of the exception, with at most 4,000 characters
 	 */
 	void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts, String error);
+
+	/**
+	 * {@linkplain #complete Replace} dead letters with their outcomes, preferably in one
+	 * commit that skips those which have been redriven in the meantime. The default
+	 * implementation completes one message after the other, whatever its status.
+	 * @param hub the hub id
+	 * @param ids a few hundred distinct ids at most, of dead letters that have just been
+	 * listed
+	 * @param outcomes returns the outcome of a dead letter, if it needs one
+	 * @return the ids of the deleted messages
+	 */
+	default Set<Long> dropDeadLetters(String hub, List<Long> ids,
+			Function<StoredMessage, Optional<NewMessage>> outcomes) {
+		return ids.stream()
+			.flatMap((id) -> find(hub, id).stream())
+			.filter((letter) -> complete(hub,
+					List.of(new CompletedMessage(new HandledMessage(letter.id(), null),
+							outcomes.apply(letter).orElse(null), "", 0)))
+				.get(0))
+			.map(StoredMessage::id)
+			.collect(Collectors.toSet());
+	}
 
 	/**
 	 * Read the waiting messages of one process in the order of their ids.

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -236,6 +237,30 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 		entry.become(MessageStatus.WAITING, null);
 		entry.attempts = 0;
 		return Optional.of(entry.processId());
+	}
+
+	@Override
+	public synchronized Set<Long> repeatAll(String hub, MessageStatus status, List<Long> ids) {
+		return WorkflowMessageStore.super.repeatAll(hub, status, withStatus(hub, status, ids));
+	}
+
+	@Override
+	public Set<Long> dropDeadLetters(String hub, List<Long> ids,
+			Function<StoredMessage, Optional<NewMessage>> outcomes) {
+		synchronized (this.processes) {
+			synchronized (this) {
+				return WorkflowMessageStore.super.dropDeadLetters(hub, withStatus(hub, MessageStatus.FAILED, ids),
+						outcomes);
+			}
+		}
+	}
+
+	private List<Long> withStatus(String hub, MessageStatus status, List<Long> ids) {
+		return ids.stream()
+			.map(entries(hub)::get)
+			.filter((entry) -> entry != null && entry.status == status)
+			.map((entry) -> entry.id)
+			.toList();
 	}
 
 	@Override

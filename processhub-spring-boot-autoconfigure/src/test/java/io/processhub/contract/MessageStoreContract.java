@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -79,6 +80,49 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		assertThat(store.recipients(this.hub, "", 10).items()).isEmpty();
 		store.setTaskPaused(this.hub, "a", false);
 		assertThat(store.findPausedTasks(this.hub, Set.of("a"))).isEmpty();
+	}
+
+	@Test
+	void batchOfDeadLettersIsRedriven() {
+		List<Long> ids = addDeadLetters("x", "y", "z");
+		messages().repeat(this.hub, ids.get(0));
+		assertThat(messages().repeatAll("other", MessageStatus.FAILED, ids)).isEmpty();
+		assertThat(messages().repeatAll(this.hub, MessageStatus.FAILED, ids)).containsOnly(ids.get(1), ids.get(2));
+		assertThat(waiting("a")).extracting(StoredMessage::attempts).containsExactly(0, 0, 0);
+	}
+
+	@Test
+	void batchOfDeadLettersIsReplacedWithOutcomesOnce() {
+		WorkflowMessageStore store = optional(messages(), WorkflowMessageStore.class);
+		String large = "x".repeat(750_000);
+		List<Long> ids = addDeadLetters(large, large, large, "small", "plain");
+		Function<StoredMessage, Optional<NewMessage>> outcomes = (letter) -> Optional
+			.of(message("requester", "" + letter.body().length))
+			.filter((outcome) -> letter.id() != ids.get(4));
+		assertThat(store.dropDeadLetters("other", ids, outcomes)).isEmpty();
+		assertThat(store.dropDeadLetters(this.hub, ids, outcomes)).hasSameElementsAs(ids);
+		assertThat(store.dropDeadLetters(this.hub, ids, outcomes)).isEmpty();
+		assertThat(texts(waiting("requester"))).containsExactly("750000", "750000", "750000", "5");
+	}
+
+	@Test
+	void batchSparesADeadLetterThatHasBeenRedriven() {
+		WorkflowMessageStore store = optional(messages(), WorkflowMessageStore.class);
+		List<Long> ids = addDeadLetters("x");
+		store.repeat(this.hub, ids.get(0));
+		assumeSupported(store, store.dropDeadLetters(this.hub, ids, (letter) -> Optional.empty()).isEmpty(),
+				"dropDeadLetters");
+		assertThat(texts(waiting("a"))).containsExactly("x");
+	}
+
+	private List<Long> addDeadLetters(String... texts) {
+		Stream.of(texts).forEach((text) -> add(message("a", text)));
+		List<Long> ids = messages().listOf(this.hub, MessageStatus.WAITING, "a", 0, 10)
+			.stream()
+			.map(MessageInfo::id)
+			.toList();
+		ids.forEach((id) -> messages().fail(this.hub, id, 1, "error", null));
+		return ids;
 	}
 
 	@Test

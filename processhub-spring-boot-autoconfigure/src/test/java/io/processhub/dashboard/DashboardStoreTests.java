@@ -52,7 +52,9 @@ class DashboardStoreTests {
 	@CsvSource({ "POST, /drop-message, true, true, 405", "POST, /repeat-message, true, true, 405",
 			"POST, /drop-message, false, false, 403", "POST, /drop-reminder, true, true, 405",
 			"GET, /drop-message, false, true, 404", "GET, /stored-state, false, true, 403",
-			"GET, /list-messages, true, true, 400" })
+			"GET, /list-messages, true, true, 400", "POST, /drop-dead-letters, true, true, 405",
+			"POST, /drop-dead-letters, false, false, 403", "POST, /drop-dead-letters, false, true, 400",
+			"POST, /repeat-dead-letters, false, true, 400" })
 	void refusedRequestDoesNotReachTheHub(String method, String path, boolean readOnly, boolean fromPage, int status)
 			throws IOException {
 		MockHttpServletRequest request = request(method, path);

@@ -9,17 +9,26 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import com.jayway.jsonpath.JsonPath;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 
+import io.processhub.MessageInfo;
 import io.processhub.core.ProcessHubs;
-import io.processhub.diagnostics.Backlog;
+import io.processhub.diagnostics.BulkProgress;
+import io.processhub.diagnostics.BulkRequest;
+import io.processhub.diagnostics.DeadLetterFilter;
+import io.processhub.diagnostics.DeadLetterSummary;
 import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.ReportJson;
+import io.processhub.diagnostics.StatusWords;
+import io.processhub.store.ProcessStore;
 import io.processhub.workflow.Clerk.Declined;
 import io.processhub.workflow.Clerk.Work;
 import io.processhub.workflow.Jobs.Job;
@@ -77,14 +86,38 @@ class WorkflowDiagnosticsTests extends AbstractWorkflowTests {
 		assertThat(task("Jobs.Job")).contains(entry("waiting", 5L), entry("paused", true), entry("stalled", false));
 	}
 
-	@Test
-	void deadTasksAreRetriedAcrossPages() {
-		this.steps.on("a", throwing(new Declined()));
-		submit(101, new Job("a"));
+	@ParameterizedTest
+	@CsvSource({ "dead, io.processhub.workflow.Clerk$Declined", "FAILED, io.processhub.workflow.Clerk$Declined",
+			"retrying, java.io.IOException" })
+	void groupIsRetried(String status, String exception) {
+		this.steps.on("a", throwing(status.equals("retrying") ? new IOException() : new Declined()));
+		this.hub.submit(new Job("later"), DURABLE.after(Duration.ofHours(1)));
+		submit(3, new Job("a"));
 		this.steps.clear();
-		Backlog.Key group = new Backlog.Key(Backlog.Status.DEAD, "Jobs.Job", Declined.class.getName());
-		assertThat(diagnostics().retry(group).toCompletableFuture().join()).isEqualTo(101);
+		assertThat(StatusWords.listMessages(this.hub, status, null, null, 1).join().items())
+			.extracting(MessageInfo::attempts)
+			.containsExactly(1);
+		assertThat(run(BulkRequest.forGroup(status, "Jobs.Job", exception)).changed()).isEqualTo(3);
+		assertThat(messages()).extracting(MessageInfo::attempts).containsExactly(0);
+	}
+
+	@Test
+	void bulkDropClosesTheRequestsOfDeadLetters() {
+		this.steps.on("a", throwing(new IOException()));
+		ask(REQUESTER, (context) -> context.request("stored-1", "a"));
+		advance(5);
+		assertThat(requests(REQUESTER)).hasSize(1);
+		dropAll();
+		assertThat(requests(REQUESTER)).isEmpty();
 		assertThat(messages()).isEmpty();
+	}
+
+	@Test
+	void bulkDropReachesTheFailureHandler(@Autowired ProcessStore store) {
+		request("missing", "a");
+		store.messages().fail(this.hub.hubId(), messages().get(0).id(), 1, "error", null);
+		dropAll();
+		assertThat(log(REQUESTER)).containsExactly("ask", "unknown a");
 	}
 
 	@Test
@@ -102,6 +135,15 @@ class WorkflowDiagnosticsTests extends AbstractWorkflowTests {
 		this.steps.on("a", throwing(new Declined()));
 		IntStream.range(0, 10).forEach((i) -> request("task", "a"));
 		assertThat(problems()).isEmpty();
+	}
+
+	private void dropAll() {
+		DeadLetterSummary seen = diagnostics().deadLetters().summarize(DeadLetterFilter.ALL).join();
+		run(BulkRequest.parse(BulkRequest.Action.DROP, DeadLetterFilter.ALL, seen.selection().toString(), null));
+	}
+
+	private BulkProgress run(BulkRequest request) {
+		return diagnostics().deadLetters().start(request, new CompletableFuture<>()).join();
 	}
 
 	private void submit(int count, Object task) {

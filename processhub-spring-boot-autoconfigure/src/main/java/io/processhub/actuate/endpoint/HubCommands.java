@@ -132,7 +132,8 @@ final class HubCommands {
 	 * {@code null}, which stands for a request without an action.
 	 */
 	static boolean isKnown(@Nullable Object action) {
-		return action == null || ACTIONS.contains(String.valueOf(action));
+		return action == null || ACTIONS.contains(String.valueOf(action))
+				|| DeadLetterRequestHandler.ACTIONS.contains(String.valueOf(action));
 	}
 
 	/**
@@ -140,7 +141,7 @@ final class HubCommands {
 	 */
 	static boolean takesBody(@Nullable Object action) {
 		return WITH_ID.contains(String.valueOf(action)) || DRAIN.equals(action) || UNDRAIN.equals(action)
-				|| RETRY_MESSAGES.equals(action);
+				|| RETRY_MESSAGES.equals(action) || DeadLetterRequestHandler.ACTIONS.contains(String.valueOf(action));
 	}
 
 	/**
@@ -173,6 +174,7 @@ final class HubCommands {
 			case DROP_REMINDER -> this.store.changeReminder(reminderId(id, node), hub::dropReminder);
 			default -> EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
 					"The actions of a hub are 'rebalance', 'move', 'reset', 'drain', 'undrain', 'reset-quorum', "
+							+ "'repeat-dead-letters', 'drop-dead-letters', 'stop-bulk-operation', "
 							+ "'repeat-reminder', 'drop-reminder', 'repeat-message', 'drop-message' and 'retry-messages'. To start a process, send a POST to 'processes/<id>'");
 		};
 	}

@@ -26,14 +26,17 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.util.Assert;
+import org.springframework.util.StringUtils;
 
-import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessState;
 import io.processhub.StoredQuery;
 import io.processhub.core.ProcessHubs;
+import io.processhub.diagnostics.BulkRequest;
+import io.processhub.diagnostics.DeadLetterFilter;
+import io.processhub.diagnostics.StatusWords;
 
 /**
  * {@link EndpointWebExtension @EndpointWebExtension} for the {@link ProcessHubEndpoint}
@@ -58,6 +61,8 @@ public class ProcessHubEndpointWebExtension {
 
 	private final StoreRequestHandler store;
 
+	private final DeadLetterRequestHandler letters;
+
 	private final Sanitizer sanitizer;
 
 	/**
@@ -74,6 +79,7 @@ public class ProcessHubEndpointWebExtension {
 		this.hubs = hubs;
 		this.store = new StoreRequestHandler(showStates, StoreRequestHandler.TIMEOUT);
 		this.commands = new HubCommands(catalog, this.store);
+		this.letters = new DeadLetterRequestHandler(hubs, this.store);
 		this.sanitizer = sanitizer;
 	}
 
@@ -88,9 +94,9 @@ public class ProcessHubEndpointWebExtension {
 	@ReadOperation
 	public WebEndpointResponse<Object> part(@Selector String hub, @Selector String part, @Nullable String id,
 			@Nullable String prefix, @Nullable String tag, @Nullable String type, @Nullable String node,
-			@Nullable ProcessState state, @Nullable Integer page, @Nullable Integer size,
-			@Nullable MessageStatus status, @Nullable String process, @Nullable Boolean asleep,
-			@Nullable String cursor) {
+			@Nullable ProcessState state, @Nullable Integer page, @Nullable Integer size, @Nullable String status,
+			@Nullable String process, @Nullable Boolean asleep, @Nullable String cursor, @Nullable String cause,
+			@Nullable String message, @Nullable String exception, @Nullable String error, @Nullable String before) {
 		return on(hub, (operations) -> switch (part) {
 			case "nodes" -> new WebEndpointResponse<>(new NodesDescriptor(NodeDescriptor.allOf(operations)));
 			case "state-problems" -> new WebEndpointResponse<>(StateProblemsDescriptor.of(operations));
@@ -99,14 +105,25 @@ public class ProcessHubEndpointWebExtension {
 			case "processes" -> new WebEndpointResponse<>((id != null) ? process(operations, id)
 					: ProcessPage.of(operations, new ProcessFilter(prefix, tag, type, node, state),
 							(page != null) ? page : 0, ProcessPage.sizeOf(size)));
-			case "messages" ->
-				this.store.messages(operations, new MessageQuery((status != null) ? status : MessageStatus.FAILED,
-						process, cursor, ProcessPage.sizeOf(size)));
+			case "messages" -> this.store.messages(operations, StringUtils.hasLength(status) ? status : "dead", process,
+					cursor, ProcessPage.sizeOf(size));
+			case "dead-letters" ->
+				this.letters.summarize(hub, DeadLetterFilter.parse(cause, message, exception, process, error, before));
+			case "bulk-operation" -> this.letters.progress(hub, id);
 			case "failed-reminders" -> this.store.failedReminders(operations, cursor);
-			case "stored" -> (id != null) ? this.store.state(operations, id) : this.store.processes(operations,
-					new StoredQuery(type, prefix, tag, asleep, cursor, ProcessPage.sizeOf(size)));
+			case "stored" ->
+				(id != null) ? this.store.state(operations, id) : this.store.processes(operations, new StoredQuery(type,
+						prefix, tag, StatusWords.parsePassivated(status, asleep), cursor, ProcessPage.sizeOf(size)));
 			default -> noSuchPart(part);
 		});
+	}
+
+	public WebEndpointResponse<Object> part(String hub, String part, @Nullable String id, @Nullable String prefix,
+			@Nullable String tag, @Nullable String type, @Nullable String node, @Nullable ProcessState state,
+			@Nullable Integer page, @Nullable Integer size, @Nullable MessageStatus status, @Nullable String process,
+			@Nullable Boolean asleep, @Nullable String cursor) {
+		return part(hub, part, id, prefix, tag, type, node, state, page, size, (status != null) ? status.name() : null,
+				process, asleep, cursor, null, null, null, null, null);
 	}
 
 	@ReadOperation
@@ -132,11 +149,22 @@ public class ProcessHubEndpointWebExtension {
 	@WriteOperation
 	public WebEndpointResponse<Object> runWith(@Selector String hub, @Selector String action, @Nullable String id,
 			@Nullable String node, @Nullable Duration deadline, @Nullable String status, @Nullable String message,
+			@Nullable String exception, @Nullable String cause, @Nullable String process, @Nullable String error,
+			@Nullable String before, @Nullable String confirm, @Nullable String rate) {
+		return on(hub, (operations) -> switch (action) {
+			case HubCommands.RETRY_MESSAGES ->
+				this.letters.retry(hub, BulkRequest.forGroup(status, message, exception));
+			case DeadLetterRequestHandler.REPEAT, DeadLetterRequestHandler.DROP -> this.letters.start(hub, action,
+					DeadLetterFilter.parse(cause, message, exception, process, error, before), confirm, rate);
+			case DeadLetterRequestHandler.STOP -> this.letters.stop(hub, id);
+			default -> this.commands.run(operations, action, id, node, deadline);
+		});
+	}
+
+	public WebEndpointResponse<Object> runWith(String hub, String action, @Nullable String id, @Nullable String node,
+			@Nullable Duration deadline, @Nullable String status, @Nullable String message,
 			@Nullable String exception) {
-		return on(hub,
-				(operations) -> HubCommands.RETRY_MESSAGES.equals(action)
-						? this.store.retry(this.hubs, hub, status, message, exception)
-						: this.commands.run(operations, action, id, node, deadline));
+		return runWith(hub, action, id, node, deadline, status, message, exception, null, null, null, null, null, null);
 	}
 
 	@WriteOperation
@@ -203,7 +231,7 @@ public class ProcessHubEndpointWebExtension {
 
 	private static WebEndpointResponse<Object> noSuchPart(String part) {
 		return EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
-				"A hub has 'nodes', 'processes', 'stored', 'messages', 'failed-reminders', 'requests', 'diagnostics' and 'state-problems', but no '%s'"
+				"A hub has 'nodes', 'processes', 'stored', 'messages', 'dead-letters', 'bulk-operation', 'failed-reminders', 'requests', 'diagnostics' and 'state-problems', but no '%s'"
 					.formatted(part));
 	}
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,10 +49,17 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 
 	private static final Set<String> RETRY_PARAMETERS = Set.of("status", "message", "exception");
 
+	private static final Set<String> LETTER_PARAMETERS = Set.of("cause", "message", "exception", "process", "error",
+			"before");
+
+	private static final Set<String> BULK_PARAMETERS = Stream
+		.concat(LETTER_PARAMETERS.stream(), Stream.of("confirm", "rate"))
+		.collect(Collectors.toSet());
+
 	private static final Set<String> ACTION_PARAMETERS = Set.of("id", "node", "deadline");
 
-	private static final Set<String> STORED_PARAMETERS = Set.of("id", "prefix", "tag", "type", "asleep", "cursor",
-			"size");
+	private static final Set<String> STORED_PARAMETERS = Set.of("id", "prefix", "tag", "type", "status", "asleep",
+			"cursor", "size");
 
 	private static final Set<String> PROCESS_PARAMETERS = Set.of("id", "prefix", "tag", "type", "node", "state", "page",
 			"size");
@@ -84,6 +92,9 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 			case "diagnostics" -> Set.of();
 			case "requests" -> Set.of("id");
 			case "failed-reminders" -> Set.of("cursor");
+			case "dead-letters" -> LETTER_PARAMETERS;
+			case DeadLetterRequestHandler.REPEAT, DeadLetterRequestHandler.DROP -> BULK_PARAMETERS;
+			case "bulk-operation", DeadLetterRequestHandler.STOP -> Set.of("id");
 			case "messages" -> MESSAGE_PARAMETERS;
 			case "stored" -> STORED_PARAMETERS;
 			default -> all.containsKey("part") ? PROCESS_PARAMETERS : ACTION_PARAMETERS;
@@ -106,9 +117,13 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 		unknown.removeIf((name) -> known.containsKey(name) || name.startsWith("_"));
 		if (!unknown.isEmpty() && HubCommands.isKnown(arguments.get("action"))) {
 			return badRequest("There is no parameter %s here. %s".formatted(list(unknown),
-					HubCommands.takesBody(arguments.get("action")) && !known.containsKey("node")
+					HubCommands.takesBody(arguments.get("action")) && !known.containsKey("id")
 							&& !known.containsKey("message")
 									? "Send a body in JSON, with 'Content-Type: application/json'" : choices(known)));
+		}
+		if (known.containsKey("confirm") && arguments.containsValue(null)) {
+			return badRequest(
+					"A parameter is null, which could select too many messages. Set a value, or leave it out");
 		}
 		arguments.replaceAll((name, value) -> value(known.get(name), value));
 		SecurityContext security = context.resolveArgument(SecurityContext.class);

@@ -8,7 +8,6 @@ package io.processhub.actuate.endpoint;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -25,15 +24,14 @@ import org.springframework.util.MimeTypeUtils;
 
 import io.processhub.FailedReminder;
 import io.processhub.MessageInfo;
-import io.processhub.MessageQuery;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
 import io.processhub.core.ProcessHubs;
-import io.processhub.diagnostics.Backlog;
 import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.ReportJson;
+import io.processhub.diagnostics.StatusWords;
 import io.processhub.store.EntryRefusedException;
 
 /**
@@ -55,8 +53,9 @@ final class StoreRequestHandler {
 		this.timeout = timeout;
 	}
 
-	WebEndpointResponse<Object> messages(ProcessHubOperations hub, MessageQuery query) {
-		return await(() -> hub.messages(query),
+	WebEndpointResponse<Object> messages(ProcessHubOperations hub, String status, @Nullable String process,
+			@Nullable String cursor, int size) {
+		return await(() -> StatusWords.listMessages(hub, status, process, cursor, size),
 				(page) -> new WebEndpointResponse<>(new MessagesDescriptor(page.items(), page.next())));
 	}
 
@@ -107,13 +106,6 @@ final class StoreRequestHandler {
 		Assert.hasLength(id, "Name the process whose open requests to list: 'requests/<id>'");
 		return await(() -> HubDiagnostics.of(hubs, hub).requests(id).toCompletableFuture(),
 				(requests) -> new WebEndpointResponse<>(OperationResponseBody.of(ReportJson.ofRequests(requests))));
-	}
-
-	WebEndpointResponse<Object> retry(ProcessHubs hubs, String hub, @Nullable String status, @Nullable String message,
-			@Nullable String exception) {
-		Backlog.Key group = Backlog.Key.toRetry(status, message, exception);
-		return await(() -> HubDiagnostics.of(hubs, hub).retry(group).toCompletableFuture(),
-				(count) -> new WebEndpointResponse<>(OperationResponseBody.of(Map.of("retried", count))));
 	}
 
 	private WebEndpointResponse<Object> change(Supplier<CompletableFuture<Boolean>> request, String missing) {

@@ -8,6 +8,7 @@ package io.processhub.engine.backlog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 import org.springframework.util.Assert;
@@ -16,6 +17,7 @@ import io.processhub.MessageInfo;
 import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
 import io.processhub.StoredPage;
+import io.processhub.diagnostics.BulkRequest;
 import io.processhub.engine.messages.MessageNotifier;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.messages.WorkflowMessages;
@@ -100,6 +102,20 @@ public final class MessageBacklog {
 			.thenCompose((dropped) -> this.messages.deletions()
 				.announce(dropped ? List.of(id) : List.of())
 				.thenApply((announced) -> dropped));
+	}
+
+	/**
+	 * Redrive or drop one batch of a bulk operation. Blocks.
+	 * @return the number of changed messages
+	 */
+	int changeAll(MessageStore store, String hub, BulkRequest request, List<MessageInfo> batch) {
+		List<Long> ids = batch.stream().map(MessageInfo::id).toList();
+		if (request.action() == BulkRequest.Action.DROP) {
+			return this.messages.dropDeadLetters(store, hub, ids).size();
+		}
+		Set<Long> repeated = store.repeatAll(hub, request.status(), ids);
+		batch.stream().map(MessageInfo::processId).distinct().forEach(this.notifier::notifyRecipients);
+		return repeated.size();
 	}
 
 	/**

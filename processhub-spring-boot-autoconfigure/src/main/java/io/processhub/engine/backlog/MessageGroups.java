@@ -8,10 +8,10 @@ package io.processhub.engine.backlog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,23 +24,15 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
 import io.processhub.store.MessageStore;
-import io.processhub.store.WorkflowMessageStore;
 
 /**
  * Groups the unhandled durable messages of a hub by status and error. Counts them with a
- * {@link BacklogCounter}, and retries a group of dead letters or delayed messages on
- * request. Messages are read in pages, so that no SQL statement takes long even on a
- * large table.
+ * {@link BacklogCounter}. Messages are read in pages, so that no SQL statement takes long
+ * even on a large table.
  */
 public final class MessageGroups {
 
 	private static final int PAGE = 1000;
-
-	/**
-	 * The page size when a group is retried. It is smaller than {@link #PAGE} because
-	 * each retried message needs its own database commit.
-	 */
-	private static final int RETRY_PAGE = 100;
 
 	private static final List<MessageStatus> STORED = List.of(MessageStatus.FAILED, MessageStatus.DELAYED,
 			MessageStatus.WAITING);
@@ -112,42 +104,9 @@ public final class MessageGroups {
 	}
 
 	/**
-	 * Retry the messages of a group by making them due immediately.
-	 * @return the number of retried messages
+	 * Discard the last count, because many messages have been changed.
 	 */
-	public CompletionStage<Long> retry(Backlog.Key group) {
-		AtomicLong retried = new AtomicLong();
-		MessageStatus status = (group.status() == Backlog.Status.DEAD) ? MessageStatus.FAILED : MessageStatus.DELAYED;
-		return lastId(status).thenCompose((lastId) -> scan(status, ScanPosition.START, RETRY_PAGE, (store, message) -> {
-			if (message.id() <= lastId && group.equals(Backlog.Key.of(message))
-					&& store.repeat(this.context.hubId(), message.id()).isPresent()) {
-				retried.incrementAndGet();
-				this.notifier.notifyRecipients(message.processId());
-			}
-			return ScanPosition.after(message);
-		})).whenComplete((all, failure) -> forget()).thenApply((all) -> retried.get());
-	}
-
-	/**
-	 * Return the highest id that a redrive covers. A request that fails again returns as
-	 * a dead letter with a higher id, and must not be retried once more.
-	 */
-	private CompletionStage<Long> lastId(MessageStatus status) {
-		return this.table
-			.queryForCaller(
-					(store, hub) -> (store instanceof WorkflowMessageStore workflows) ? workflows.lastMessageId() : 0L)
-			.thenCompose((id) -> (id != 0) ? CompletableFuture.completedStage(id) : scanForLastId(status));
-	}
-
-	private CompletionStage<Long> scanForLastId(MessageStatus status) {
-		AtomicLong lastId = new AtomicLong();
-		return scan(status, ScanPosition.START, PAGE, (store, message) -> {
-			lastId.accumulateAndGet(message.id(), Math::max);
-			return ScanPosition.after(message);
-		}).thenApply((all) -> lastId.get());
-	}
-
-	private synchronized void forget() {
+	public synchronized void forget() {
 		this.counting = null;
 	}
 
@@ -167,12 +126,7 @@ public final class MessageGroups {
 
 	private Optional<ScanPosition> visitPage(MessageStore store, MessageStatus status, ScanPosition from, int size,
 			Visitor visitor) {
-		String hub = this.context.hubId();
-		List<MessageInfo> page = new ArrayList<>((from.messageId() != null)
-				? store.listOf(hub, status, from.processId(), from.messageId(), size) : List.of());
-		if (page.size() < size) {
-			page.addAll(store.listAfter(hub, status, from.processId(), size - page.size()));
-		}
+		List<MessageInfo> page = from.read(store, this.context.hubId(), status, null, size);
 		for (MessageInfo message : page) {
 			ScanPosition next = visitor.visit(store, message);
 			if (!ScanPosition.after(message).equals(next)) {
@@ -198,6 +152,24 @@ public final class MessageGroups {
 
 		static ScanPosition afterProcess(String processId) {
 			return new ScanPosition(processId, null);
+		}
+
+		/**
+		 * Read the messages that follow this position. Blocks.
+		 * @param recipient the only process whose messages are read, or {@code null} for
+		 * all
+		 */
+		List<MessageInfo> read(MessageStore store, String hub, MessageStatus status, @Nullable String recipient,
+				int size) {
+			if (recipient != null) {
+				return store.listOf(hub, status, recipient, Objects.requireNonNullElse(this.messageId, 0L), size);
+			}
+			List<MessageInfo> page = new ArrayList<>((this.messageId != null)
+					? store.listOf(hub, status, this.processId, this.messageId, size) : List.of());
+			if (page.size() < size) {
+				page.addAll(store.listAfter(hub, status, this.processId, size - page.size()));
+			}
+			return page;
 		}
 
 	}

@@ -6,13 +6,16 @@
 package io.processhub.engine.messages;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
@@ -187,6 +190,25 @@ public final class WorkflowMessages {
 					.orElse(null)
 				: null;
 		return (outcome != null) ? replace(hub, List.of(replacement(id, outcome))).get(0) : store.drop(hub, id);
+	}
+
+	/**
+	 * Delete dead letters, with the same outcomes as {@link #drop}. The deletion needs no
+	 * announcement, because no node keeps a dead letter in memory. Blocks.
+	 * @return the ids of the deleted messages
+	 */
+	public Set<Long> dropDeadLetters(MessageStore store, String hub, List<Long> ids) {
+		if (!this.table.supportsWorkflows()) {
+			return ids.stream().filter((id) -> store.drop(hub, id)).collect(Collectors.toSet());
+		}
+		Set<String> requesters = new HashSet<>();
+		Set<Long> dropped = this.table.workflows().dropDeadLetters(hub, ids, (letter) -> {
+			Optional<NewMessage> outcome = this.table.serializer().tryParse(letter.body()).map(this::outcomeOfDeletion);
+			outcome.map(NewMessage::processId).ifPresent(requesters::add);
+			return outcome;
+		});
+		requesters.forEach(this.notifier.get()::notifyRecipients);
+		return dropped;
 	}
 
 	/**

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -79,6 +80,8 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	private final CancellableRequests requests;
 
+	private final FailedMessages failed;
+
 	private final LockTimeouts locks;
 
 	private final JdbcTemplate jdbc;
@@ -114,6 +117,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 		this.due = new DueMessages(jdbc, this.access, table);
 		this.pauses = new PausedTasks(jdbc, this.access, table);
 		this.requests = new CancellableRequests(table, rows);
+		this.failed = new FailedMessages(jdbc, table, rows);
 		this.locks = transaction.locks();
 		this.settled = new SettledIds(jdbc, table);
 		this.polls = new IncrementalPolls(jdbc, transaction, table, this.settled, clock);
@@ -271,6 +275,25 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 		});
 		this.polls.onRequeued(hub, recipient.stream().toList());
 		return recipient;
+	}
+
+	@Override
+	public Set<Long> repeatAll(String hub, MessageStatus status, List<Long> ids) {
+		Map<Long, String> recipients = this.access.change(() -> {
+			this.locks.checkMessages(hub, ids.stream());
+			return this.failed.repeat(hub, MessageQueues.phase(status), ids);
+		});
+		this.polls.onRequeued(hub, recipients.values());
+		return recipients.keySet();
+	}
+
+	@Override
+	public Set<Long> dropDeadLetters(String hub, List<Long> ids,
+			Function<StoredMessage, Optional<NewMessage>> outcomes) {
+		return this.access.change(() -> {
+			this.locks.checkMessages(hub, ids.stream());
+			return this.failed.drop(hub, ids, outcomes);
+		});
 	}
 
 	@Override

@@ -156,7 +156,7 @@ final class MessageQueues {
 		return list(status, afterProcess(phase(status), limit), hub, processId);
 	}
 
-	private static int phase(MessageStatus status) {
+	static int phase(MessageStatus status) {
 		return switch (status) {
 			case WAITING, STUCK -> MessageRows.WAITING;
 			case DELAYED -> MessageRows.DELAYED;

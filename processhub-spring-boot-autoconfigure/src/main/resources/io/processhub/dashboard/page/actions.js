@@ -2,6 +2,8 @@
 
 import { byId, element } from "./elements.js";
 
+export const POST = { method: "POST", headers: { "X-ProcessHub": "dashboard" } };
+
 const SHOWN_MILLIS = 10_000;
 const answer = byId("answer");
 let shown = null;
@@ -10,7 +12,7 @@ let shown = null;
 export async function act(what, parameters) {
 	say("Working…");
 	try {
-		const response = await fetch(`${what}?${new URLSearchParams(parameters)}`, { method: "POST", headers: { "X-ProcessHub": "dashboard" } });
+		const response = await fetch(`${what}?${new URLSearchParams(parameters)}`, POST);
 		const plain = response.headers.get("Content-Type")?.startsWith("text/plain");
 		say(plain ? await response.text() : `The application refused this (${response.status}).`);
 	}

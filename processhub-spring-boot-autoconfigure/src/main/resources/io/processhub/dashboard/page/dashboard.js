@@ -2,6 +2,7 @@ import { navigate, parameters } from "./address.js";
 import { Columns } from "./columns.js";
 import { Details } from "./details.js";
 import { ask, byId, element } from "./elements.js";
+import { DeadLetters } from "./letters.js";
 import { Overview } from "./overview.js";
 import { Search } from "./search.js";
 import { durableMessages, failedReminders, storedProcesses } from "./store.js";
@@ -142,8 +143,9 @@ function register({ open: writable, states }) {
 	pages.set("overview", { open: () => overview.show(true), close: () => overview.show(false) });
 	pages.set("cluster", {});
 	pages.set("process", { open: ({ id }) => open(id), close: () => details.close() });
-	pages.set("stored", storedProcesses(hub, states));
+	pages.set("stored", storedProcesses(hub));
 	pages.set("messages", durableMessages(hub, writable));
+	pages.set("letters", new DeadLetters(hub, writable));
 	pages.set("reminders", failedReminders(hub, writable));
 }
 

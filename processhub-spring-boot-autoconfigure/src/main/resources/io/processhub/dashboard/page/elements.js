@@ -28,8 +28,8 @@ export async function ask(what, parameters) {
 }
 
 /** Asks the node for JSON, as text; throws an error that tells the user why there is none. */
-export async function read(what, parameters) {
-	const answer = await fetch(`${what}?${new URLSearchParams(parameters)}`).catch(() => {
+export async function read(what, parameters, options = {}) {
+	const answer = await fetch(`${what}?${new URLSearchParams(parameters)}`, options).catch(() => {
 		throw new Error("This node does not answer.");
 	});
 	const type = answer.headers.get("Content-Type") ?? "";

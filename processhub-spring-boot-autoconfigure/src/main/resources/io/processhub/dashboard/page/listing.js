@@ -1,7 +1,10 @@
 // A table of what is in the database, page by page. It is read on request only
 
+import { remember } from "./address.js";
 import { element, read } from "./elements.js";
 import { time } from "./words.js";
+
+const SYNONYMS = new Map([["failed", "dead"], ["asleep", "passivated"], ["awake", "active"]]);
 
 export class Listing {
 
@@ -28,15 +31,25 @@ export class Listing {
 		const headings = element("tr", {}, this.#columns.map(([heading]) => element("th", { scope: "col" }, heading)));
 		page.append(element("div", { className: "sheet" }, element("table", {}, element("thead", {}, headings), this.#rows)),
 				element("footer", {}, this.#status, this.#previous, this.#next));
-		this.#form.addEventListener("change", (event) => event.target.matches("select") && this.open());
+		this.#form.addEventListener("change", (event) => event.target.matches("select") && this.#apply());
 		this.#form.addEventListener("submit", (event) => {
 			event.preventDefault();
-			this.open();
+			this.#apply();
 		});
 	}
 
-	open() {
-		this.#filters = { ...Object.fromEntries(new FormData(this.#form)), hub: this.#hub() };
+	open(parameters) {
+		const word = parameters.status?.toLowerCase();
+		const values = { ...parameters, status: SYNONYMS.get(word) ?? word };
+		this.#form.reset();
+		this.#form.querySelectorAll("[name]").forEach((field) => { field.value = values[field.name] ?? field.value; });
+		// The node explains a status that the form does not offer
+		this.#apply(word ? { status: values.status } : {});
+	}
+
+	#apply(overrides = {}) {
+		this.#filters = { ...Object.fromEntries(new FormData(this.#form)), ...overrides, hub: this.#hub() };
+		remember(this.#filters);
 		this.#rows.replaceChildren();
 		this.#next.disabled = this.#previous.disabled = true;
 		this.#load([""]);

@@ -39,6 +39,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.util.Assert;
 
+import io.processhub.MessageStatus;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
 import io.processhub.SendOptions;
@@ -49,6 +50,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
+import io.processhub.store.ProcessStore;
 import io.processhub.test.AutoConfigureTestProcessHub;
 import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTester;
@@ -190,7 +192,7 @@ abstract class EndpointWebContract {
 			.isEqualTo("There is no hub 'none' in this application. Its hubs are [orders, guarded]");
 		assertThat(reason(get("/processhub/none/nodes", 404))).startsWith("There is no hub 'none'");
 		assertThat(reason(get("/processhub/orders/nothing", 404))).isEqualTo(
-				"A hub has 'nodes', 'processes', 'stored', 'messages', 'failed-reminders', 'requests', 'diagnostics' and 'state-problems', but no 'nothing'");
+				"A hub has 'nodes', 'processes', 'stored', 'messages', 'dead-letters', 'bulk-operation', 'failed-reminders', 'requests', 'diagnostics' and 'state-problems', but no 'nothing'");
 		assertThat(reason(get(PROCESSES + "/nobody", 404))).isEqualTo("There is no process 'nobody' in hub 'orders'");
 		assertThat(reason(exchange("DELETE", PROCESSES + "/nobody", null, 404))).contains("'nobody'");
 		assertThat(reason(exchange("POST", "/processhub/orders/nothing", null, 404))).contains("'rebalance'");
@@ -406,6 +408,38 @@ abstract class EndpointWebContract {
 	}
 
 	@Test
+	void confirmedDeadLettersAreDropped(@Autowired ProcessStore store) {
+		this.hub.send("lost", "1", SendOptions.durable()).join();
+		long id = store.messages().listOf("orders", MessageStatus.WAITING, "lost", 0, 1).get(0).id();
+		store.messages().fail("orders", id, 1, "Broken: No order 17", null);
+		assertThat(get("/processhub/orders/messages?status=dead", 200)).contains("lost")
+			.isEqualTo(get("/processhub/orders/messages?status=FAILED", 200));
+		Map<String, Object> group = JsonPath.read(get("/processhub/orders/dead-letters", 200), "$.groups[0]");
+		assertThat(group).containsEntry("pattern", "No order *").containsEntry("count", 1);
+		String body = "{\"cause\": \"%s\", \"confirm\": \"%s\", \"rate\": 5}".formatted(group.get("cause"),
+				group.get("confirm"));
+		String result = post("/processhub/orders/drop-dead-letters", body, 200);
+		assertThat(result).contains("\"changed\":1")
+			.isEqualTo(get("/processhub/orders/bulk-operation?id=" + JsonPath.read(result, "$.id"), 200));
+		assertThat(reason(post("/processhub/orders/drop-dead-letters", body, 409))).contains("Nothing was changed");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			repeat | {}                              | Set a filter
+			repeat | {"mesage": "a"}                 | no parameter
+			repeat | {"message": "a", "error": " "}  | is empty
+			repeat | {"message": "a", "error": null} | is null
+			repeat | {"before": "yesterday"}         | a time
+			repeat | {"message": "a", "rate": 0}     | positive
+			drop   | {"message": "a"}                | cannot be undone
+			drop   | {"confirm": true}               | the same filter
+			""")
+	void doubtfulSelectionOfDeadLettersIsRefused(String action, String body, String hint) {
+		assertThat(reason(post("/processhub/orders/" + action + "-dead-letters", body, 400))).contains(hint);
+	}
+
+	@Test
 	void messagesArePagedAndDropped() {
 		List.of("a&b:c", "d").forEach((id) -> this.hub.send(id, "1", SendOptions.durable()).join());
 		String stuck = "/processhub/orders/messages?status=stuck";
@@ -419,7 +453,8 @@ abstract class EndpointWebContract {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "asleep=true, wallet-a/1", "asleep=false, wallet-b", "tag=gold, wallet-b", "prefix=wallet-b, wallet-b",
+	@CsvSource({ "asleep=true, wallet-a/1", "asleep=false, wallet-b", "status=passivated, wallet-a/1",
+			"status=Awake, wallet-b", "tag=gold, wallet-b", "prefix=wallet-b, wallet-b",
 			"type=wallet&size=1, wallet-a/1", "cursor=wallet-a/1, wallet-b" })
 	void storedProcessesAreReadWithoutWakingThem(String query, String id, @Autowired ManualTime time) {
 		this.hub.call("wallet-a/1", "1").join();
@@ -446,7 +481,9 @@ abstract class EndpointWebContract {
 	@CsvSource({ "messages?status=lost, 400, stuck", "messages?cursor=x, 400, cursor", "messages?size=0, 400, size",
 			"messages?state=failed, 400, status", "stored?asleep=maybe, 400, true", "stored?page=1, 400, cursor",
 			"stored?size=1001, 400, size", "processes?status=failed, 400, state", "stored/nobody, 404, no state",
-			"messages/1, 404, repeat-message" })
+			"messages/1, 404, repeat-message", "stored?status=dead, 400, passivated",
+			"dead-letters?mesage=a, 400, message", "bulk-operation, 400, id",
+			"bulk-operation?id=0123456789abcdef, 404, a day" })
 	void wrongRequestToTheStoreIsExplained(String request, int status, String hint) {
 		assertThat(reason(get("/processhub/orders/" + request, status))).contains(hint);
 	}

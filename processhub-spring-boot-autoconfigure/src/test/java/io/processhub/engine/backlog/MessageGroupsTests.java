@@ -6,26 +6,20 @@
 package io.processhub.engine.backlog;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.function.LongConsumer;
-import java.util.stream.LongStream;
 
 import com.jayway.jsonpath.JsonPath;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
@@ -52,9 +46,7 @@ import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
-import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.withSettings;
 
 /**
@@ -171,26 +163,6 @@ class MessageGroupsTests {
 		assertThat(problems()).isEmpty();
 		this.time.advance(Duration.ofHours(1));
 		assertThat(problems()).hasSize(2);
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void redriveSkipsTheDeadLettersThatItCauses(boolean storeKnowsLastId) {
-		NavigableMap<Long, MessageInfo> dead = new TreeMap<>();
-		LongConsumer fail = (id) -> dead.put(id,
-				new MessageInfo(id, QUEUE, "Work", null, MessageStatus.FAILED, Instant.EPOCH, null, 1, "error"));
-		LongStream.rangeClosed(1, 100).forEach(fail);
-		given(this.store.lastMessageId()).willReturn(storeKnowsLastId ? 100L : 0L);
-		given(this.store.listAfter(any(), eq(MessageStatus.FAILED), eq(""), anyInt()))
-			.willAnswer((call) -> List.copyOf(dead.values()));
-		given(this.store.listOf(any(), eq(MessageStatus.FAILED), any(), eq(100L), anyInt()))
-			.willAnswer((call) -> List.copyOf(dead.tailMap(100L, false).values()));
-		given(this.store.repeat(any(), anyLong())).willAnswer((call) -> {
-			fail.accept(call.<Long>getArgument(1) + 100);
-			return Optional.of(QUEUE);
-		});
-		assertThat(this.groups.retry(Backlog.Key.of(dead.firstEntry().getValue()))).isCompletedWithValue(100L);
-		then(this.store).should(times(storeKnowsLastId ? 1 : 2)).listAfter(any(), any(), eq(""), anyInt());
 	}
 
 	private void declare(String name, Duration interval, @Nullable Duration shutdownTimeout) {

@@ -1,0 +1,113 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine.backlog;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.processhub.diagnostics.BulkProgress;
+import io.processhub.diagnostics.BulkProgress.Status;
+import io.processhub.diagnostics.BulkRequest;
+import io.processhub.engine.messages.MessageTable;
+import io.processhub.store.NewMessage;
+import io.processhub.store.Replacement;
+
+/**
+ * Shares the progress of bulk operations, and the requests to stop them, between nodes.
+ * The entries have the form of replies to calls, which every release ignores and deletes
+ * when they expire. This node also keeps its own entries in memory, in case the store has
+ * failed or does not support such replies. The methods block.
+ */
+final class BulkProgressStore implements Replacement {
+
+	private static final String OWNER = "processhub.bulk";
+
+	private static final String PROGRESS = NewMessage.CALL_REPLY_NAME + ":bulk:";
+
+	private static final String STOP = NewMessage.CALL_REPLY_NAME + ":bulk-stop:";
+
+	private static final Duration RETENTION = Duration.ofDays(1);
+
+	private static final int MAX_LOCAL_ENTRIES = 200;
+
+	private final Map<String, String> local = new LinkedHashMap<>();
+
+	private final String hub;
+
+	private final MessageTable table;
+
+	BulkProgressStore(String hub, MessageTable table) {
+		this.hub = hub;
+		this.table = table;
+	}
+
+	void save(BulkProgress progress) {
+		write(PROGRESS + progress.id(),
+				progress.action() + " " + progress.status() + " " + progress.total() + " " + progress.changed() + " "
+						+ progress.updatedAt() + ((progress.reason() != null) ? " " + progress.reason() : ""),
+				progress.updatedAt());
+	}
+
+	Optional<BulkProgress> find(String id) {
+		return read(PROGRESS + id).map((text) -> text.split(" ", 6))
+			.map((fields) -> new BulkProgress(id, BulkRequest.Action.valueOf(fields[0]), Status.valueOf(fields[1]),
+					Long.parseLong(fields[2]), Long.parseLong(fields[3]), Instant.parse(fields[4]),
+					(fields.length > 5) ? fields[5] : null));
+	}
+
+	void requestStop(String id, Instant now) {
+		write(STOP + id, "stop", now);
+	}
+
+	boolean isStopRequested(String id) {
+		return read(STOP + id).isPresent();
+	}
+
+	private void write(String key, String text, Instant now) {
+		synchronized (this.local) {
+			this.local.remove(key);
+			this.local.put(key, text);
+			if (this.local.size() > MAX_LOCAL_ENTRIES) {
+				this.local.remove(this.local.keySet().iterator().next());
+			}
+		}
+		if (isShared()) {
+			NewMessage entry = new NewMessage(OWNER, key, NewMessage.CALL_REPLY_NAME,
+					text.getBytes(StandardCharsets.UTF_8), now, now.plus(RETENTION));
+			this.table.workflows().prepareReplacement(entry, this);
+			this.table.workflows().add(this.hub, List.of(entry));
+		}
+	}
+
+	private Optional<String> read(String key) {
+		synchronized (this.local) {
+			if (this.local.containsKey(key) || !isShared()) {
+				return Optional.ofNullable(this.local.get(key));
+			}
+		}
+		return Optional.ofNullable(this.table.workflows().findCallReplies(this.hub, List.of(key)).get(key))
+			.map((body) -> new String(body, StandardCharsets.UTF_8));
+	}
+
+	private boolean isShared() {
+		return this.table.supportsWorkflows() && this.table.workflows().supportsCallReplies();
+	}
+
+	@Override
+	public boolean spares(long id) {
+		return false;
+	}
+
+	@Override
+	public void onDeleted(long id) {
+	}
+
+}
