@@ -40,7 +40,7 @@ final class Rows {
 
 	private static final List<Row> ALL = List.of(
 			new Row("idle", "one second of an idle node", Metric.STATEMENTS, 1, DBOS,
-					(beans) -> Load.counted(5, () -> Thread.sleep(1000))),
+					(beans) -> Load.counted(60, () -> Thread.sleep(1000))),
 			new Row("cart-64", "change one of 10,000 carts, 64 callers", Metric.THROUGHPUT, 3, JDBC_AND_PEKKO,
 					(beans) -> carts(beans).spread(64)),
 			new Row("cart-1", "change one of 10,000 carts, 1 caller", Metric.LATENCY, 3, JDBC_AND_PEKKO,
