@@ -49,7 +49,8 @@ final class DashboardRoutes {
 	 */
 	static final List<String> PARTS = List.of("""
 			actions.js address.js dashboard.css dashboard.js elements.js icon.svg listing.js words.js hubs
-			details.js requests.js search.js process search open-requests stored-state places
+			details.js requests.js search.js process process-report
+			process-journal search search-passivated open-requests stored-state places
 			cells.js columns.js events names move drain undrain
 			charts.js overview.css overview.js load-report
 			list-stored list-reminders repeat-reminder drop-reminder
@@ -79,12 +80,15 @@ final class DashboardRoutes {
 
 	private final boolean readOnly;
 
+	private final DashboardProcess process;
+
 	DashboardRoutes(ProcessHubs hubs, DashboardFeed feed, boolean readOnly, boolean showStates) {
 		this.hubs = hubs;
 		this.feed = feed;
 		this.store = new DashboardStore(showStates, DashboardStore.TIMEOUT);
 		this.letters = new DashboardDeadLetters(hubs, this.store);
 		this.readOnly = readOnly;
+		this.process = new DashboardProcess(hubs, this.store);
 	}
 
 	/**
@@ -161,6 +165,9 @@ final class DashboardRoutes {
 			case "/open-requests" -> this.store.requests(this.hubs, request);
 			case "/process" -> json(hub.lookup(request.parameter("id"))
 				.map((process) -> DashboardJson.write(ProcessDetails.of(hub, process))));
+			case "/process-report" -> this.process.report(request);
+			case "/process-journal" -> this.process.journal(request);
+			case "/search-passivated" -> this.process.search(request);
 			case "/search" -> DashboardResponse
 				.json(DashboardJson.writeMatches(this.feed.snapshot(hub.hubId()), request.parameter("prefix").strip()));
 			case "/places" -> DashboardResponse
@@ -170,7 +177,7 @@ final class DashboardRoutes {
 					.map((node) -> DashboardJson.writeNames(node, index(request.parameter("from")))));
 			case "/dead-letters" -> this.letters.summarize(request);
 			case "/bulk-operation" -> this.letters.progress(request);
-			default -> this.store.read(hub, request.path(), request::parameter).orElse(NOT_FOUND);
+			default -> this.store.read(this.hubs, hub, request.path(), request::parameter).orElse(NOT_FOUND);
 		};
 	}
 

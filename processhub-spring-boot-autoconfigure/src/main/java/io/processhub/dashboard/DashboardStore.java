@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.json.JsonWriter;
 
 import io.processhub.FailedReminder;
-import io.processhub.MessageInfo;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.StoredPage;
@@ -28,6 +27,8 @@ import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
 import io.processhub.core.ProcessHubs;
 import io.processhub.diagnostics.HubDiagnostics;
+import io.processhub.diagnostics.MessageReport;
+import io.processhub.diagnostics.ProcessInspection;
 import io.processhub.diagnostics.ReportJson;
 import io.processhub.diagnostics.StatusWords;
 
@@ -41,18 +42,21 @@ final class DashboardStore {
 
 	private static final int PAGE_SIZE = 50;
 
-	private static final JsonWriter<MessageInfo> MESSAGE = JsonWriter.of((members) -> {
+	private static final JsonWriter<MessageReport> MESSAGE = JsonWriter.of((members) -> {
 		// Write a string, because the value may exceed the precision of a JavaScript
 		// number
-		members.add("id", MessageInfo::id).as(String::valueOf);
-		members.add("process", MessageInfo::processId);
-		members.add("name", MessageInfo::name);
-		members.add("key", MessageInfo::key).whenNotNull();
-		members.add("status", MessageInfo::status).as(Enum::name);
-		members.add("sentAt", MessageInfo::sentAt).as(Instant::toEpochMilli);
-		members.add("dueAt", MessageInfo::dueAt).whenNotNull().as(Instant::toEpochMilli);
-		members.add("attempts", MessageInfo::attempts);
-		members.add("error", MessageInfo::error).whenNotNull();
+		members.add("id", (message) -> message.info().id()).as(String::valueOf);
+		members.add("process", (message) -> message.info().processId());
+		members.add("name", (message) -> message.info().name());
+		members.add("key", (message) -> message.info().key()).whenNotNull();
+		members.add("status", (message) -> message.info().status()).as(Enum::name);
+		members.add("sentAt", (message) -> message.info().sentAt()).as(Instant::toEpochMilli);
+		members.add("dueAt", (message) -> message.info().dueAt()).whenNotNull().as(Instant::toEpochMilli);
+		members.add("attempts", (message) -> message.info().attempts());
+		members.add("error", (message) -> message.info().error()).whenNotNull();
+		members.add("requester", MessageReport::requester).whenNotNull();
+		members.add("requestId", MessageReport::requestId).whenNotNull();
+		members.add("reason", MessageReport::reason).whenHasLength();
 	});
 
 	private static final JsonWriter<StoredProcessInfo> PROCESS = JsonWriter.of((members) -> {
@@ -90,9 +94,10 @@ final class DashboardStore {
 	 * @param parameters returns a request parameter, or an empty string if it is missing
 	 * @return the response, or empty if the path does not refer to the store
 	 */
-	Optional<DashboardResponse> read(ProcessHubOperations hub, String path, UnaryOperator<String> parameters) {
+	Optional<DashboardResponse> read(ProcessHubs hubs, ProcessHubOperations hub, String path,
+			UnaryOperator<String> parameters) {
 		return switch (path) {
-			case "/list-messages" -> Optional.of(await(() -> messages(hub, parameters)));
+			case "/list-messages" -> Optional.of(await(() -> messages(hubs, hub, parameters)));
 			case "/list-reminders" -> Optional.of(await(() -> hub.failedReminders(optional(parameters, "cursor"))
 				.thenApply((page) -> write(page, REMINDER))));
 			case "/list-stored" -> Optional.of(await(() -> processes(hub, parameters)));
@@ -142,11 +147,12 @@ final class DashboardStore {
 					"The %s %s.".formatted(subject, found ? done : "was delivered or dropped meanwhile"))));
 	}
 
-	private static CompletableFuture<DashboardResponse> messages(ProcessHubOperations hub,
+	private static CompletableFuture<DashboardResponse> messages(ProcessHubs hubs, ProcessHubOperations hub,
 			UnaryOperator<String> parameters) {
 		return StatusWords
 			.listMessages(hub, parameters.apply("status"), optional(parameters, "process"),
 					optional(parameters, "cursor"), PAGE_SIZE)
+			.thenCompose((page) -> ProcessInspection.explain(hubs, hub.hubId(), page))
 			.thenApply((page) -> write(page, MESSAGE));
 	}
 

@@ -35,6 +35,8 @@ public interface HubDiagnostics extends WarningSource {
 	 */
 	CompletionStage<List<RequestSummary>> requests(String processId);
 
+	ProcessInspection processes();
+
 	/**
 	 * Return the diagnostics of a hub.
 	 * @param hubs the {@code ProcessHubs} bean of the application

@@ -50,13 +50,7 @@ public final class ReportJson {
 	}
 
 	public static Map<String, Object> ofRequests(List<RequestSummary> requests) {
-		return object("requests", requests.stream().map(ReportJson::request).toList());
-	}
-
-	private static Map<String, Object> request(RequestSummary request) {
-		return object("id", request.id(), "name", request.name(), "recipient", request.recipient(), "sentAt",
-				request.sentAt().toString(), "ageMillis", request.age().toMillis(), "timeoutReported",
-				request.timeoutReported());
+		return object("requests", requests.stream().map(ProcessJson::request).toList());
 	}
 
 	private static Map<String, Object> task(TaskReport report) {
@@ -109,7 +103,7 @@ public final class ReportJson {
 		return (duration.toNanos() / 1000) / 1000.0;
 	}
 
-	private static Map<String, Object> handler(String node, ProcessLoad.Handler handler) {
+	static Map<String, Object> handler(String node, ProcessLoad.Handler handler) {
 		return object("type", handler.type(), "method", handler.method(), "process", handler.process(), "node", node,
 				"millis", handler.duration().toMillis(), "count", handler.count(), "thread", handler.thread(), "stack",
 				handler.stack());

@@ -8,6 +8,8 @@ package io.processhub.diagnostics;
 import java.time.Duration;
 import java.time.Instant;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An open request of a process, without its content. The requests of a large fan-out
  * share one summary, which has no id and no recipient.
@@ -19,8 +21,20 @@ import java.time.Instant;
  * @param age the time since the request was made
  * @param timeoutReported whether the requester has handled a failure with an unknown
  * outcome
+ * @param message the durable message of the request or of its outcome, or {@code null} if
+ * none was found
  */
 public record RequestSummary(String id, String name, String recipient, Instant sentAt, Duration age,
-		boolean timeoutReported) {
+		boolean timeoutReported, @Nullable MessageReport message) {
+
+	public RequestSummary(String id, String name, String recipient, Instant sentAt, Duration age,
+			boolean timeoutReported) {
+		this(id, name, recipient, sentAt, age, timeoutReported, null);
+	}
+
+	public RequestSummary withMessage(@Nullable MessageReport message) {
+		return new RequestSummary(this.id, this.name, this.recipient, this.sentAt, this.age, this.timeoutReported,
+				message);
+	}
 
 }

@@ -21,6 +21,7 @@ import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.HubReport;
 import io.processhub.diagnostics.MessageStatistics;
 import io.processhub.diagnostics.NodeReport;
+import io.processhub.diagnostics.ProcessReport;
 import io.processhub.diagnostics.RequestSummary;
 import io.processhub.diagnostics.WarningSource;
 import io.processhub.engine.backlog.MessageGroups;
@@ -131,7 +132,12 @@ final class ReportCollector implements HubDiagnostics {
 
 	@Override
 	public CompletionStage<List<RequestSummary>> requests(String processId) {
-		return this.hub.catalog.requests(processId);
+		return processes().read(processId).thenApply(ProcessReport.Stored::requests);
+	}
+
+	@Override
+	public ProcessInspector processes() {
+		return new ProcessInspector(this.hub, this::nodes);
 	}
 
 }

@@ -114,6 +114,14 @@ public record Reminders(Map<String, Reminder> byName) {
 		return failed;
 	}
 
+	/**
+	 * Return whether a reminder was set by the application, as opposed to standing for a
+	 * request or the result.
+	 */
+	public static boolean isOfApplication(String name) {
+		return hasMessage(name) && !OpenRequest.isReminderName(name) && !ProcessResult.isReminderName(name);
+	}
+
 	void writeTo(WireWriter writer) {
 		writer.writeAll(this.byName.entrySet(), (to, reminder) -> {
 			to.writeString(reminder.getKey());

@@ -132,6 +132,22 @@ public interface WorkflowMessageStore extends MessageStore {
 	Optional<StoredMessage> find(String hub, long id);
 
 	/**
+	 * Read the bodies of those of the given messages that are waiting, delayed or failed,
+	 * so that operators can see their requesters. The default implementation
+	 * {@linkplain #find reads} each message.
+	 * @param hub the hub id
+	 * @param ids the distinct message ids
+	 * @param maxSize the size in bytes above which a body is omitted
+	 * @return the bodies by message id
+	 */
+	default Map<Long, byte[]> findBodies(String hub, Collection<Long> ids, int maxSize) {
+		return ids.stream()
+			.flatMap((id) -> find(hub, id).stream())
+			.filter((message) -> message.body().length <= maxSize)
+			.collect(Collectors.toMap(StoredMessage::id, StoredMessage::body));
+	}
+
+	/**
 	 * Return which of the given messages are waiting, delayed or failed. A node calls
 	 * this method every few seconds while it has unfinished messages in memory. The
 	 * default implementation {@linkplain #find reads} each message.

@@ -357,6 +357,8 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		CompletedMessage second = new CompletedMessage(request, message("b", "second"), "a", 0);
 		assertThat(workflows.find(this.hub, request.id())).map(StoredMessage::key).contains("k");
 		assertThat(workflows.findExisting(this.hub, List.of(request.id(), -1L))).containsExactly(request.id());
+		assertThat(workflows.findBodies(this.hub, List.of(request.id(), -1L), 100)).containsOnlyKeys(request.id());
+		assertThat(workflows.findBodies(this.hub, List.of(request.id()), 1)).isEmpty();
 		assertThat(workflows.complete(this.hub, List.of(stale, first, second))).containsExactly(false, true, false);
 		assertThat(workflows.complete(this.hub, List.of(second))).containsExactly(false);
 		assertThat(texts(waiting("b"))).containsExactly("first");

@@ -8,6 +8,7 @@ package io.processhub.actuate.endpoint;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,6 @@ import org.springframework.util.StringUtils;
 
 import io.processhub.MessageStatus;
 import io.processhub.ProcessHubOperations;
-import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessState;
 import io.processhub.StoredQuery;
 import io.processhub.core.ProcessHubs;
@@ -63,6 +63,8 @@ public class ProcessHubEndpointWebExtension {
 
 	private final DeadLetterRequestHandler letters;
 
+	private final InspectionRequestHandler inspection;
+
 	private final Sanitizer sanitizer;
 
 	/**
@@ -81,6 +83,7 @@ public class ProcessHubEndpointWebExtension {
 		this.commands = new HubCommands(catalog, this.store);
 		this.letters = new DeadLetterRequestHandler(hubs, this.store);
 		this.sanitizer = sanitizer;
+		this.inspection = new InspectionRequestHandler(hubs, this.store, showStates);
 	}
 
 	@ReadOperation
@@ -102,11 +105,13 @@ public class ProcessHubEndpointWebExtension {
 			case "state-problems" -> new WebEndpointResponse<>(StateProblemsDescriptor.of(operations));
 			case "diagnostics" -> this.store.diagnostics(this.hubs, hub);
 			case "requests" -> this.store.requests(this.hubs, hub, (id != null) ? id : "");
+			case "inspect" -> this.inspection.inspect(hub, Objects.toString(id, ""));
+			case "journal" -> this.inspection.journal(hub, Objects.toString(id, ""), cursor, size);
 			case "processes" -> new WebEndpointResponse<>((id != null) ? process(operations, id)
 					: ProcessPage.of(operations, new ProcessFilter(prefix, tag, type, node, state),
 							(page != null) ? page : 0, ProcessPage.sizeOf(size)));
-			case "messages" -> this.store.messages(operations, StringUtils.hasLength(status) ? status : "dead", process,
-					cursor, ProcessPage.sizeOf(size));
+			case "messages" -> this.store.messages(this.hubs, operations,
+					StringUtils.hasLength(status) ? status : "dead", process, cursor, ProcessPage.sizeOf(size));
 			case "dead-letters" ->
 				this.letters.summarize(hub, DeadLetterFilter.parse(cause, message, exception, process, error, before));
 			case "bulk-operation" -> this.letters.progress(hub, id);
@@ -129,13 +134,13 @@ public class ProcessHubEndpointWebExtension {
 	@ReadOperation
 	public WebEndpointResponse<Object> process(@Selector(match = Match.ALL_REMAINING) String[] path,
 			@Nullable String id) {
-		if (path.length > 1 && path[1].equals("stored")) {
-			return on(path[0], (hub) -> this.store.state(hub, processId(path, id)));
-		}
-		if (path.length > 1 && path[1].equals("requests")) {
-			return on(path[0], (hub) -> this.store.requests(this.hubs, path[0], processId(path, id)));
-		}
-		return onProcess(path, id, (hub, processId) -> new WebEndpointResponse<>(process(hub, processId)));
+		return switch ((path.length > 1) ? path[1] : "") {
+			case "stored" -> on(path[0], (hub) -> this.store.state(hub, processId(path, id)));
+			case "requests" -> on(path[0], (hub) -> this.store.requests(this.hubs, path[0], processId(path, id)));
+			case "inspect" -> on(path[0], (hub) -> this.inspection.inspect(path[0], processId(path, id)));
+			case "journal" -> on(path[0], (hub) -> this.inspection.journal(path[0], processId(path, id), null, null));
+			default -> onProcess(path, id, (hub, processId) -> new WebEndpointResponse<>(process(hub, processId)));
+		};
 	}
 
 	@WriteOperation
@@ -191,8 +196,7 @@ public class ProcessHubEndpointWebExtension {
 	private ProcessDescriptor process(ProcessHubOperations hub, String id) {
 		return hub.lookup(id)
 			.map((process) -> ProcessDescriptor.of(hub, process, this.sanitizer))
-			.orElseThrow(() -> new ProcessNotFoundException(hub.hubId(), id,
-					"There is no process '%s' in hub '%s'".formatted(id, hub.hubId())));
+			.orElseThrow(() -> this.inspection.notActive(hub.hubId(), id));
 	}
 
 	private WebEndpointResponse<Object> on(String hub, HubRequest request) {
@@ -210,9 +214,10 @@ public class ProcessHubEndpointWebExtension {
 		String part = (path.length > 1) ? path[1] : "";
 		return on((path.length > 0) ? path[0] : "", (hub) -> switch (part) {
 			case "processes" -> request.execute(hub, processId(path, id));
-			case "messages", "requests", "stored" -> EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
-					"There is no such operation on '%s'. Use 'repeat-message', 'drop-message' or 'processes/<id>'"
-						.formatted(part));
+			case "inspect", "journal", "messages", "requests", "stored" ->
+				EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
+						"There is no such operation on '%s'. Use 'repeat-message', 'drop-message' or 'processes/<id>'"
+							.formatted(part));
 			default -> noSuchPart(part);
 		});
 	}
@@ -231,7 +236,7 @@ public class ProcessHubEndpointWebExtension {
 
 	private static WebEndpointResponse<Object> noSuchPart(String part) {
 		return EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
-				"A hub has 'nodes', 'processes', 'stored', 'messages', 'dead-letters', 'bulk-operation', 'failed-reminders', 'requests', 'diagnostics' and 'state-problems', but no '%s'"
+				"A hub has 'nodes', 'processes', 'stored', 'messages', 'dead-letters', 'bulk-operation', 'failed-reminders', 'requests', 'inspect', 'journal', 'diagnostics' and 'state-problems', but no '%s'"
 					.formatted(part));
 	}
 

@@ -90,7 +90,8 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 			.valueOf(context.getArguments().get(all.containsKey("part") ? "part" : "action"))) {
 			case HubCommands.RETRY_MESSAGES -> RETRY_PARAMETERS;
 			case "diagnostics" -> Set.of();
-			case "requests" -> Set.of("id");
+			case "inspect", "requests" -> Set.of("id");
+			case "journal" -> Set.of("id", "cursor", "size");
 			case "failed-reminders" -> Set.of("cursor");
 			case "dead-letters" -> LETTER_PARAMETERS;
 			case DeadLetterRequestHandler.REPEAT, DeadLetterRequestHandler.DROP -> BULK_PARAMETERS;

@@ -23,13 +23,13 @@ import org.springframework.util.Assert;
 import org.springframework.util.MimeTypeUtils;
 
 import io.processhub.FailedReminder;
-import io.processhub.MessageInfo;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
 import io.processhub.core.ProcessHubs;
 import io.processhub.diagnostics.HubDiagnostics;
+import io.processhub.diagnostics.ProcessInspection;
 import io.processhub.diagnostics.ReportJson;
 import io.processhub.diagnostics.StatusWords;
 import io.processhub.store.EntryRefusedException;
@@ -53,10 +53,13 @@ final class StoreRequestHandler {
 		this.timeout = timeout;
 	}
 
-	WebEndpointResponse<Object> messages(ProcessHubOperations hub, String status, @Nullable String process,
-			@Nullable String cursor, int size) {
-		return await(() -> StatusWords.listMessages(hub, status, process, cursor, size),
-				(page) -> new WebEndpointResponse<>(new MessagesDescriptor(page.items(), page.next())));
+	WebEndpointResponse<Object> messages(ProcessHubs hubs, ProcessHubOperations hub, String status,
+			@Nullable String process, @Nullable String cursor, int size) {
+		return await(
+				() -> StatusWords.listMessages(hub, status, process, cursor, size)
+					.thenCompose((page) -> ProcessInspection.explain(hubs, hub.hubId(), page)),
+				(page) -> new WebEndpointResponse<>(new MessagesDescriptor(
+						page.items().stream().map(MessageDescriptor::of).toList(), page.next())));
 	}
 
 	WebEndpointResponse<Object> processes(ProcessHubOperations hub, StoredQuery query) {
@@ -147,7 +150,8 @@ final class StoreRequestHandler {
 	 * @param messages the messages
 	 * @param next the cursor of the next page, or {@code null} if this is the last
 	 */
-	record MessagesDescriptor(List<MessageInfo> messages, @Nullable String next) implements OperationResponseBody {
+	record MessagesDescriptor(List<MessageDescriptor> messages,
+			@Nullable String next) implements OperationResponseBody {
 
 	}
 

@@ -11,10 +11,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +43,13 @@ import io.processhub.supervisor.definition.TaskType;
 public final class AbsentRecipients {
 
 	private static final int PROCESSES_PER_READ = 16;
+
+	private static final int MAX_REPORTED = 10_000;
+
+	/**
+	 * The ids of the undeliverable requests that have been logged.
+	 */
+	private final Set<Long> reported = ConcurrentHashMap.newKeySet();
 
 	private final Queue<Lookup> waiting = new ConcurrentLinkedQueue<>();
 
@@ -173,11 +182,11 @@ public final class AbsentRecipients {
 		String hub = this.context.hubId();
 		Map<String, Head> heads = new HashMap<>();
 		processes.messages().read(hub, ids, 1).forEach((id, queue) -> queue.items().forEach((first) -> {
-			MessageDocument outcome = this.table.serializer()
-				.tryParse(first.body())
-				.filter(MessageDocument::outcome)
-				.orElse(null);
+			Optional<MessageDocument> document = this.table.serializer().tryParse(first.body());
+			MessageDocument outcome = document.filter(MessageDocument::outcome).orElse(null);
 			if (outcome == null) {
+				document.filter(MessageDocument::request)
+					.ifPresent((request) -> reportIfMissing(id, first.id(), request.header()));
 				heads.put(id, Head.MESSAGE);
 			}
 			else if (processes.contains(hub, id)) {
@@ -189,6 +198,25 @@ public final class AbsentRecipients {
 			}
 		}));
 		return heads;
+	}
+
+	private void reportIfMissing(String id, long messageId, WorkflowHeader request) {
+		if (this.context.onDemand(id) != null || this.reported.contains(messageId)) {
+			return;
+		}
+		if (this.reported.size() >= MAX_REPORTED) {
+			this.reported.clear();
+		}
+		this.messages.warnings().warn(() -> {
+			this.reported.add(messageId);
+			return "The durable message %d (%s) waits for process '%s' of hub '%s', which %s".formatted(messageId,
+					request.describe(), id, this.context.hubId(), whyMissing(id));
+		});
+	}
+
+	static String whyMissing(String id) {
+		return (TaskType.nameOf(id) != null) ? "has no @HubTask method on this node"
+				: "does not exist, and matches no 'onDemand' pattern. Start the process, or drop the message if the id is wrong";
 	}
 
 	/**

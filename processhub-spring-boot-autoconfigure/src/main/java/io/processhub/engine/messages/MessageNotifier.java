@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -76,7 +75,10 @@ public final class MessageNotifier {
 
 	private final DeferredStarts deferred = new DeferredStarts();
 
-	private final Set<String> unstartable = ConcurrentHashMap.newKeySet();
+	/**
+	 * The processes whose start is not attempted for a while, each with the reason.
+	 */
+	private final Map<String, String> unstartable = new ConcurrentHashMap<>();
 
 	private final RateLimitedLog warnings;
 
@@ -239,7 +241,7 @@ public final class MessageNotifier {
 		String type = (spec != null) ? spec.type() : "";
 		Map<String, Boolean> starting = this.startingByType.computeIfAbsent(type, (key) -> new ConcurrentHashMap<>());
 		boolean examine = mayHaveOutcome && this.registry.get(id) == null && this.absent.mayBeRequester(id);
-		if ((spec == null && !examine) || !this.readiness.mayAct() || this.unstartable.contains(id)) {
+		if ((spec == null && !examine) || !this.readiness.mayAct() || this.unstartable.containsKey(id)) {
 			return CompletableFuture.completedStage(null);
 		}
 		if (starting.size() >= MAX_STARTING_PER_TYPE) {
@@ -257,11 +259,11 @@ public final class MessageNotifier {
 			.handle((started, failure) -> {
 				ProcessRecord record = this.registry.get(id);
 				if (failure != null) {
-					this.unstartable.add(id);
+					String reason = "does not start: " + ErrorText.withRoot(FailureCode.unwrap(failure));
+					this.unstartable.put(id, reason);
 					this.context.retryLater(BACKOFF, () -> this.unstartable.remove(id));
-					this.warnings
-						.warn(() -> "Durable messages wait for process '%s' of hub '%s', which does not start: %s"
-							.formatted(id, this.context.hubId(), ErrorText.withRoot(FailureCode.unwrap(failure))));
+					this.warnings.warn(() -> "Durable messages wait for %s of hub '%s', which %s"
+						.formatted(TaskType.describe(id), this.context.hubId(), reason));
 				}
 				boolean again = Boolean.TRUE.equals(starting.remove(id));
 				// A deferred message no longer counts as just sent, because another node
@@ -282,7 +284,7 @@ public final class MessageNotifier {
 			return this.creator.create(spec).thenApply((started) -> null);
 		}
 		// Do not read an undeliverable message again after every poll
-		this.unstartable.add(id);
+		this.unstartable.put(id, AbsentRecipients.whyMissing(id));
 		this.context.pollLater(BACKOFF.maxDelay(), () -> this.unstartable.remove(id));
 		return CompletableFuture.completedStage(null);
 	}
@@ -299,7 +301,20 @@ public final class MessageNotifier {
 		}
 		return !id.equals(WorkflowMessages.HELD) && !ParkedRequests.isQueue(id)
 				&& !id.equals(RequestCancellation.RECIPIENT)
-				&& (this.context.onDemand(id) == null || this.unstartable.contains(id));
+				&& (this.context.onDemand(id) == null || this.unstartable.containsKey(id));
+	}
+
+	/**
+	 * Return why a process {@linkplain #isStuck is stuck}, as the predicate of a
+	 * sentence.
+	 */
+	public String whyStuck(String id) {
+		ProcessRecord record = this.registry.get(id);
+		if (record == null) {
+			return this.unstartable.getOrDefault(id, AbsentRecipients.whyMissing(id));
+		}
+		return (record.state() == ProcessState.FAILED) ? "has failed permanently, and must be started again"
+				: "has no node that can run it";
 	}
 
 	private boolean isStranded(ProcessRecord record) {

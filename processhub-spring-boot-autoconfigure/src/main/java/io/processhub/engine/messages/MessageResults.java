@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import org.springframework.util.StringUtils;
+
 import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.CoalescingTask;
@@ -33,6 +35,7 @@ import io.processhub.store.EntryLockedException;
 import io.processhub.store.EntryRefusedException;
 import io.processhub.store.MessageStore;
 import io.processhub.supervisor.DurableDelivery.Result;
+import io.processhub.supervisor.definition.TaskType;
 
 /**
  * Records the outcomes of durable messages in the store, except for outcomes that were
@@ -214,9 +217,9 @@ public final class MessageResults {
 		if (!expected || !message.isTerminal(error)) {
 			String next = (delay != null) ? "retrying in " + delay.toMillis() + " ms"
 					: (reported != null) ? "the failure is reported to its requester" : "it is kept as failed";
-			this.warnings.warn(
-					() -> "Process '%s' of hub '%s' could not handle the durable message %d at attempt %d; %s: %s"
-						.formatted(message.processId(), this.context.hubId(), message.id(), attempts, next, text),
+			this.warnings.warn(() -> "%s of hub '%s' could not handle the durable message %s at attempt %d; %s: %s"
+				.formatted(StringUtils.capitalize(TaskType.describe(message.processId())), this.context.hubId(),
+						message.describe(), attempts, next, text),
 					(attempts == 1 || delay == null) ? error : null);
 		}
 		return this.table.changeWithRetries((store, hub) -> {

@@ -88,7 +88,7 @@ public final class ParkedRequests {
 		return id.startsWith(PREFIX);
 	}
 
-	static String queueOf(String processId) {
+	public static String queueOf(String processId) {
 		return PREFIX + ((processId.length() <= MAX_READABLE_ID) ? processId
 				: UUID.nameUUIDFromBytes(processId.getBytes(StandardCharsets.UTF_8)));
 	}

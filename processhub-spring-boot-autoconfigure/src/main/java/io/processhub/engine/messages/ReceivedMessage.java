@@ -79,6 +79,14 @@ public final class ReceivedMessage implements DurableMessage {
 		return this.stored.id();
 	}
 
+	/**
+	 * Return the id of this message for a log line, followed by its request, if any.
+	 */
+	String describe() {
+		MessageDocument parsed = tryParse();
+		return id() + ((parsed != null && parsed.workflow() != null) ? " (" + parsed.header().describe() + ")" : "");
+	}
+
 	private DurableMessageSerializer serializer() {
 		return this.messages.table().serializer();
 	}

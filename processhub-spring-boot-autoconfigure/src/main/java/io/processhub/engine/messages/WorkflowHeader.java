@@ -81,6 +81,14 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 		return ClassUtils.getShortName(this.type) + (outcome() ? " (" + suffix + ")" : "");
 	}
 
+	/**
+	 * Describe the message for a log line, with the ids that lead to its requester.
+	 */
+	String describe() {
+		return displayName()
+				+ ((this.requester != null) ? ", request %s of '%s'".formatted(requestId(), this.requester) : "");
+	}
+
 	String timeoutKey() {
 		return NewMessage.TIMEOUT_KEY_PREFIX + this.id;
 	}

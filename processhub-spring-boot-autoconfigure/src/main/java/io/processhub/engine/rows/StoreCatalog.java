@@ -9,11 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,15 +23,19 @@ import io.processhub.FailedReminder;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
+import io.processhub.diagnostics.ProcessReport;
 import io.processhub.diagnostics.RequestSummary;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.support.HubContext;
 import io.processhub.state.OpenRequest;
 import io.processhub.state.OpenRequests;
+import io.processhub.state.ProcessResult;
+import io.processhub.state.Reminder;
 import io.processhub.state.Reminders;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.StoredProcess;
 import io.processhub.store.StoredState;
 import io.processhub.supervisor.definition.TypeNames;
 
@@ -45,6 +51,8 @@ public final class StoreCatalog {
 	private static final int PAGE_SIZE = 1000;
 
 	private static final int MAX_PAGES = 20;
+
+	private static final int SEARCHED_ROWS = 50;
 
 	private final StoredSpecSerializer specs;
 
@@ -109,16 +117,59 @@ public final class StoreCatalog {
 	}
 
 	/**
-	 * Return the committed open requests of a process, oldest first.
+	 * Read the committed result, reminders and open requests of a process.
 	 */
-	public CompletionStage<List<RequestSummary>> requests(String id) {
+	public CompletionStage<ProcessReport.Stored> inspect(String id) {
 		if (!this.store.isUsed() || id.indexOf(0) >= 0) {
-			return CompletableFuture.completedStage(List.of());
+			return CompletableFuture.completedStage(ProcessReport.Stored.NOTHING);
 		}
 		return this.store.forCaller((store) -> {
 			Reminders reminders = SnapshotFormat.fromColumns(store.state(this.context.hubId(), id)).reminders();
-			return new OpenRequests(reminders).summary().stream().map(this::summarize).toList();
+			ProcessResult result = ProcessResult.of(reminders);
+			return new ProcessReport.Stored(find(store, id).orElse(null),
+					(result != null) ? new ProcessReport.Result(result.failed(),
+							result.types().stream().findFirst().orElse(null), result.text()) : null,
+					summarize(reminders), new OpenRequests(reminders).summary().stream().map(this::summarize).toList(),
+					List.of(), false);
 		});
+	}
+
+	private Optional<StoredProcessInfo> find(ProcessStore store, String id) {
+		// With some collations, a prefix that matches nothing scans the rest of the index
+		if (!store.contains(this.context.hubId(), id)) {
+			return Optional.empty();
+		}
+		try {
+			return store.list(this.context.hubId(), id, "", 1)
+				.stream()
+				.filter((row) -> row.process().id().equals(id))
+				.map(this::info)
+				.findFirst();
+		}
+		catch (UnsupportedOperationException ex) {
+			// A custom store that cannot list its processes still has open requests
+			return Optional.empty();
+		}
+	}
+
+	/**
+	 * Find the passivated processes among the first ids with a prefix. The prefix is
+	 * passed as a cursor, which limits the rows that are read under any collation.
+	 */
+	public CompletionStage<List<String>> findPassivated(String prefix) {
+		if (!this.store.isUsed() || prefix.indexOf(0) >= 0) {
+			return CompletableFuture.completedStage(List.of());
+		}
+		String hub = this.context.hubId();
+		return this.store.forCaller((store) -> Stream
+			.concat(store.asleep(hub, List.of(prefix)).stream(),
+					store.list(hub, "", prefix, SEARCHED_ROWS)
+						.stream()
+						.filter(ListedProcess::asleep)
+						.map(ListedProcess::process))
+			.map(StoredProcess::id)
+			.filter((id) -> id.startsWith(prefix))
+			.toList());
 	}
 
 	/**
@@ -154,6 +205,21 @@ public final class StoreCatalog {
 			this.store.projected().warnSkipped(id, "reminders", ex);
 			return Reminders.NONE;
 		}
+	}
+
+	private static List<ProcessReport.ReminderSummary> summarize(Reminders reminders) {
+		return reminders.byName()
+			.entrySet()
+			.stream()
+			.filter((entry) -> Reminders.isOfApplication(entry.getKey()))
+			.sorted(Comparator.comparingLong((entry) -> entry.getValue().due()))
+			.map((entry) -> {
+				Reminder reminder = entry.getValue();
+				return new ProcessReport.ReminderSummary(entry.getKey(),
+						reminder.isScheduled() ? Instant.ofEpochMilli(reminder.due()) : null, reminder.period(),
+						reminder.cron(), reminder.error());
+			})
+			.toList();
 	}
 
 	private RequestSummary summarize(OpenRequest request) {

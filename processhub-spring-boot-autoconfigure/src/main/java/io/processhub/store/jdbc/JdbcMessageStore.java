@@ -348,6 +348,17 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
+	public Map<Long, byte[]> findBodies(String hub, Collection<Long> ids, int maxSize) {
+		return this.access.read(() -> {
+			Map<Long, byte[]> bodies = new HashMap<>();
+			RowsById.query(this.jdbc, "SELECT ID, BODY FROM " + this.table, "ID",
+					"AND OCTET_LENGTH(BODY) <= " + maxSize, hub, ids,
+					(row) -> bodies.put(row.getLong(1), row.getBytes(2)));
+			return bodies;
+		});
+	}
+
+	@Override
 	public Set<Long> findExisting(String hub, Collection<Long> ids) {
 		return this.access.read(() -> {
 			Set<Long> existing = new HashSet<>();

@@ -192,7 +192,7 @@ abstract class EndpointWebContract {
 			.isEqualTo("There is no hub 'none' in this application. Its hubs are [orders, guarded]");
 		assertThat(reason(get("/processhub/none/nodes", 404))).startsWith("There is no hub 'none'");
 		assertThat(reason(get("/processhub/orders/nothing", 404))).isEqualTo(
-				"A hub has 'nodes', 'processes', 'stored', 'messages', 'dead-letters', 'bulk-operation', 'failed-reminders', 'requests', 'diagnostics' and 'state-problems', but no 'nothing'");
+				"A hub has 'nodes', 'processes', 'stored', 'messages', 'dead-letters', 'bulk-operation', 'failed-reminders', 'requests', 'inspect', 'journal', 'diagnostics' and 'state-problems', but no 'nothing'");
 		assertThat(reason(get(PROCESSES + "/nobody", 404))).isEqualTo("There is no process 'nobody' in hub 'orders'");
 		assertThat(reason(exchange("DELETE", PROCESSES + "/nobody", null, 404))).contains("'nobody'");
 		assertThat(reason(exchange("POST", "/processhub/orders/nothing", null, 404))).contains("'rebalance'");
@@ -380,7 +380,8 @@ abstract class EndpointWebContract {
 		String failed = await().until(() -> get("/processhub/orders/messages", 200),
 				(page) -> page.contains("Overdrawn"));
 		Map<String, Object> message = JsonPath.read(failed, "$.messages[0]");
-		assertThat(message).containsOnlyKeys("id", "processId", "name", "key", "status", "sentAt", "attempts", "error");
+		assertThat(message).containsOnlyKeys("id", "processId", "name", "key", "status", "sentAt", "attempts", "error",
+				"reason");
 		this.hub.call("wallet-1", "7.000000000000000000010").join();
 		String body = "{\"id\": " + message.get("id") + "}";
 		post("/processhub/orders/repeat-message", body, 204);
@@ -465,6 +466,19 @@ abstract class EndpointWebContract {
 			.containsExactly(id);
 		assertThat(List.of("/wallet-a/1", "?id=wallet-a/1", "/?id=wallet-a/1"))
 			.allSatisfy((rest) -> assertThat(get(stored + rest, 200)).isEqualTo("{\"balance\":1}"));
+		assertThat(this.hub.contains("wallet-a/1")).isFalse();
+	}
+
+	@Test
+	void passivatedProcessIsInspectedWithoutActivatingIt(@Autowired ManualTime time) {
+		this.hub.call("wallet-a/1", "1").join();
+		time.advance(Duration.ofMinutes(2));
+		for (String id : List.of("/wallet-a/1", "?id=wallet-a/1")) {
+			assertThat(get("/processhub/orders/inspect" + id, 200)).contains("\"status\":\"passivated\"");
+		}
+		assertThat(reason(get(PROCESSES + "/wallet-a/1", 404))).contains("is passivated", "inspect/<id>");
+		assertThat(reason(get("/processhub/orders/inspect", 400))).contains("inspect/<id>");
+		assertThat(reason(get("/processhub/orders/journal?id=a&cursor=x", 400))).contains("'cursor'");
 		assertThat(this.hub.contains("wallet-a/1")).isFalse();
 	}
 
