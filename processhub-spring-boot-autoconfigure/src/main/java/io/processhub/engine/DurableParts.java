@@ -86,7 +86,8 @@ final class DurableParts {
 				new DeadLetterService(context, table, backlog, () -> hub.nodes.cluster().quorum(), groups::forget),
 				notifier, new RequestSender(context, sender, messages, notifier), tasks,
 				new UnhandledMessageCheck(context, hub.registry, messages),
-				new ProcessEraser(messages, writer, hub.commands, specs), absent, deletions, lostRuns);
+				new ProcessEraser(messages, writer, hub.commands, specs, hub.journalCleaner), absent, deletions,
+				lostRuns);
 	}
 
 }

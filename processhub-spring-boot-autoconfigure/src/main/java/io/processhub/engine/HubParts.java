@@ -114,6 +114,7 @@ import io.processhub.engine.routing.RoutedMessage;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.routing.StreamRequest;
 import io.processhub.engine.rows.DirectoryRestorer;
+import io.processhub.engine.rows.JournalCleaner;
 import io.processhub.engine.rows.OrphanedRowLookup;
 import io.processhub.engine.rows.OrphanedRowRecovery;
 import io.processhub.engine.rows.PassivatedProcesses;
@@ -321,6 +322,8 @@ final class HubParts {
 	final Supplier<Reprojection> reprojections;
 
 	final ProcessExpiry expiry;
+
+	final JournalCleaner journalCleaner;
 
 	final StaticProcessCheck staticProcesses;
 
@@ -542,6 +545,7 @@ final class HubParts {
 		this.catalog = new StoreCatalog(this.context, requests);
 		this.failedReminders = new FailedReminders(this.context, this.nodes, this.requests, this.supervisor,
 				this.catalog, this.sender, this.sleeping, this.commands);
+		this.journalCleaner = new JournalCleaner(this.context, this.nodes, readiness, requests);
 		this.durable = (store != null && store.messages() != null && HubEngineStore.whyNoMessages(store) == null)
 				? DurableParts.create(this, store,
 						new MessageTable(this.context, requests, store.store().messages(), store.messages()), requests,

@@ -188,6 +188,7 @@ final class NodeSession {
 				this.hub.idle.start();
 				this.hub.due.start();
 				this.hub.expiry.start();
+				this.hub.journalCleaner.start();
 				this.hub.orphanedRows.start();
 				if (this.hub.storeTime != null) {
 					this.hub.storeTime.start(this.hub.context, this.hub.readiness);
@@ -234,6 +235,7 @@ final class NodeSession {
 		// owner of directory slot 0
 		if (this.hub.ports.directory().ownedSlots().contains(0)) {
 			this.hub.stored.purgeTombstones(this.hub.settings.durability().keepRemoved());
+			this.hub.journalCleaner.deleteLeftovers();
 		}
 	}
 

@@ -6,6 +6,7 @@
 package io.processhub.store;
 
 import java.time.Instant;
+import java.util.Arrays;
 
 /**
  * An entry that has been read from a {@link JournalStore}.
@@ -17,4 +18,14 @@ import java.time.Instant;
  * @since 0.1.0
  */
 public record StoredJournalEntry(long id, Instant time, byte[] body) {
+
+	/**
+	 * Return whether a new entry has the time and the body of this one.
+	 * @param entry an entry of the same process
+	 * @return whether {@link JournalStore#append} must skip the new entry
+	 */
+	public boolean matches(NewMessage entry) {
+		return this.time.toEpochMilli() == entry.sentAt().toEpochMilli() && Arrays.equals(this.body, entry.body());
+	}
+
 }

@@ -138,7 +138,10 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 			return false;
 		}
 		for (MessageChange change : missing) {
-			if (change instanceof NewMessage sent) {
+			if (change instanceof NewMessage entry && entry.isJournalEntry()) {
+				this.processes.journalStore().add(hub, entry);
+			}
+			else if (change instanceof NewMessage sent) {
 				add(hub, List.of(sent));
 			}
 			else {
@@ -174,13 +177,19 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
-	public synchronized void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
+	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
+		tryFail(hub, id, attempts, error, retryAt);
+	}
+
+	synchronized boolean tryFail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
 		Entry entry = entries(hub).get(id);
 		if (entry != null && entry.status == MessageStatus.WAITING && entry.attempts < attempts) {
 			entry.become((retryAt != null) ? MessageStatus.DELAYED : MessageStatus.FAILED, retryAt);
 			entry.attempts = attempts;
 			entry.error = error;
+			return true;
 		}
+		return false;
 	}
 
 	synchronized boolean hasDue(String hub, Instant now) {

@@ -22,6 +22,7 @@ import java.util.function.BiPredicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.store.JournalStore;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.MessageStore;
 import io.processhub.store.ProcessStore;
@@ -48,6 +49,8 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 
 	private @Nullable InMemoryMessageStore messages;
 
+	private @Nullable InMemoryJournalStore journal;
+
 	private final InstantSource clock;
 
 	private boolean used;
@@ -68,12 +71,13 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 	}
 
 	/**
-	 * Remove all processes and durable messages of a hub.
+	 * Remove all processes, durable messages and journals of a hub.
 	 * @param hub the id of the hub
 	 */
 	public synchronized void clear(String hub) {
 		this.hubs.remove(hub);
 		messageStore().clear(hub);
+		journalStore().clear(hub);
 	}
 
 	/**
@@ -262,16 +266,24 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 			.filter((entry) -> entry != null && !entry.removed && condition.test(entry.process(), entry.passivated))
 			.map(Entry::process)
 			.toList();
-		Runnable removal = () -> remove(hub,
-				found.stream().map((process) -> new RemoveRequest(process.id(), process.incarnation(), 0, 0)).toList());
+		onCommit(() -> remove(hub,
+				found.stream()
+					.map((process) -> new RemoveRequest(process.id(), process.incarnation(), 0, 0))
+					.toList()));
+		return found;
+	}
+
+	/**
+	 * Apply a change when the current transaction commits, or at once if there is none.
+	 */
+	void onCommit(Runnable change) {
 		InMemoryTransaction transaction = InMemoryTransaction.open(this);
 		if (transaction != null) {
-			transaction.onCommit(removal);
+			transaction.onCommit(change);
 		}
 		else {
-			removal.run();
+			change.run();
 		}
-		return found;
 	}
 
 	/**
@@ -333,6 +345,23 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 			this.messages = new InMemoryMessageStore(this);
 		}
 		return this.messages;
+	}
+
+	@Override
+	public JournalStore journal() {
+		return journalStore();
+	}
+
+	synchronized InMemoryJournalStore journalStore() {
+		if (this.journal == null) {
+			this.journal = new InMemoryJournalStore(this);
+		}
+		return this.journal;
+	}
+
+	synchronized boolean exists(String hub, String id) {
+		Entry entry = entries(hub).get(id);
+		return entry != null && !entry.removed;
 	}
 
 	boolean hasDueMessages(String hub, Instant now) {

@@ -30,6 +30,7 @@ import io.processhub.MessageStatus;
 import io.processhub.engine.messages.LostRunsException;
 import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
+import io.processhub.store.JournalStore;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
@@ -224,6 +225,22 @@ class SimulatedStore extends InMemoryProcessStore {
 							withReads(arguments, () -> complete(listOf(CompletedMessage.class, arguments[1])));
 						default -> maybe(request);
 					};
+				});
+	}
+
+	/**
+	 * Return the journals, without failures.
+	 */
+	JournalStore reliableJournal() {
+		return super.journal();
+	}
+
+	@Override
+	public JournalStore journal() {
+		return (JournalStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { JournalStore.class },
+				(proxy, method, arguments) -> {
+					Supplier<Object> request = () -> ReflectionUtils.invokeMethod(method, reliableJournal(), arguments);
+					return method.getName().equals("initialize") ? request.get() : maybe(request);
 				});
 	}
 

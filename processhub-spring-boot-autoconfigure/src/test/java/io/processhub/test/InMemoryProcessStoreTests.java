@@ -9,7 +9,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-import io.processhub.contract.MessageStoreContract;
+import io.processhub.contract.JournalStoreContract;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.TakeCause;
@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the store that other tests use.
  */
-class InMemoryProcessStoreTests extends MessageStoreContract {
+class InMemoryProcessStoreTests extends JournalStoreContract {
 
 	private final InMemoryProcessStore store = new InMemoryProcessStore();
 

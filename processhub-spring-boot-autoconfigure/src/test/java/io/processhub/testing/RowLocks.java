@@ -17,6 +17,7 @@ import org.springframework.util.ReflectionUtils;
 
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.EntryLockedException;
+import io.processhub.store.JournalStore;
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
@@ -78,8 +79,8 @@ public final class RowLocks {
 			.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] { type }, (proxy, method, arguments) -> {
 				if (!this.held.isEmpty()) {
 					switch (method.getName()) {
-						case "take", "save", "remove", "sleep", "removeAsleep", "removeIf", "add", "complete", "fail",
-								"repeat", "drop", "replaceWithDeadLetter" ->
+						case "take", "save", "remove", "sleep", "removeAsleep", "removeIf", "removeWithJournalIf",
+								"add", "complete", "fail", "repeat", "drop", "replaceWithDeadLetter" ->
 							check(arguments[1]);
 						case "cancel" -> checkRow("key " + arguments[1]);
 						default -> {
@@ -87,6 +88,9 @@ public final class RowLocks {
 					}
 				}
 				Object result = ReflectionUtils.invokeMethod(method, target, arguments);
+				if (result instanceof JournalStore) {
+					return guard(JournalStore.class, result);
+				}
 				return (result instanceof WorkflowMessageStore) ? guard(WorkflowMessageStore.class, result) : result;
 			}));
 	}

@@ -9,13 +9,13 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
+
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.init.ScriptException;
 
 import io.processhub.autoconfigure.StoreProperties;
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
@@ -35,8 +35,6 @@ import io.processhub.store.jdbc.CurrentTimeSql;
 final class ClusterTables implements MemberListProvider, AutoCloseable {
 
 	private static final String SCRIPT = "classpath:io/processhub/store/jdbc/cluster-@@platform@@.sql";
-
-	private static final String INITIALIZE = "processhub.store.jdbc.initialize-schema";
 
 	private static final int KEY_LENGTH = 255;
 
@@ -93,8 +91,8 @@ final class ClusterTables implements MemberListProvider, AutoCloseable {
 		return StartupWatchdog.call("the database, to check the table for " + feature, () -> {
 			DatabaseClock clock = clock(feature);
 			String table = QualifiedPrefix.of(this.jdbc, this.properties.tablePrefix()) + name;
-			createIfMissing(table, columns, feature);
-			checkPrivileges(table, feature);
+			new OptionalTables(this.dataSource, this.properties, SCRIPT).require(table, columns, "HEARTBEAT_AT",
+					feature);
 			return factory.create(connect(table, name), table, clock);
 		});
 	}
@@ -116,65 +114,6 @@ final class ClusterTables implements MemberListProvider, AutoCloseable {
 					"Use PostgreSQL, MariaDB, MySQL or H2, or choose another discovery and another quorum strategy.");
 		}
 		return new DatabaseClock(now);
-	}
-
-	private void createIfMissing(String table, String columns, String feature) {
-		String query = "SELECT " + columns + " FROM " + table;
-		if (probe(query) == null) {
-			return;
-		}
-		String script = ProcessStoreSchema.resolve(this.dataSource, this.properties, SCRIPT);
-		ProcessStoreSchema schema = new ProcessStoreSchema(this.dataSource, this.properties,
-				List.of("optional:" + script));
-		schema.initializeDatabase();
-		ScriptException failure = (probe(query) != null) ? schema.diagnoseFailure() : null;
-		DataAccessException error = probe(query);
-		if (error == null) {
-			return;
-		}
-		String remedy = "create the table with the script %s, for example in Flyway or Liquibase. If the table exists, %s"
-			.formatted(script, grant(table));
-		Exception cause = (failure != null) ? failure : error;
-		throw new InvalidHubPropertyException(INITIALIZE,
-				"The table %s, which %s needs, %s: %s".formatted(table, feature,
-						(failure != null) ? "can neither be read nor created" : "is missing or cannot be read",
-						ErrorText.rootMessage(cause)),
-				((failure != null) ? "Let the database user create tables, or "
-						: "Set '%s' to 'always', or ".formatted(INITIALIZE)) + remedy,
-				cause);
-	}
-
-	private void checkPrivileges(String table, String feature) {
-		for (String statement : List.of("INSERT INTO %1$s SELECT * FROM %1$s", "UPDATE %s SET HEARTBEAT_AT = 0",
-				"DELETE FROM %s")) {
-			DataAccessException error = probe(statement.formatted(table));
-			if (error != null) {
-				throw new HubConfigurationException("",
-						"The table %s, which %s needs, cannot be changed: %s".formatted(table, feature,
-								ErrorText.rootMessage(error)),
-						"Connect to the primary database, and " + grant(table), error);
-			}
-		}
-	}
-
-	private static String grant(String table) {
-		return "grant SELECT, INSERT, UPDATE and DELETE on %s to the database user.".formatted(table);
-	}
-
-	/**
-	 * Run a statement on no rows.
-	 * @return the error if the database has rejected the statement, otherwise
-	 * {@code null}
-	 */
-	private @Nullable DataAccessException probe(String statement) {
-		try {
-			this.jdbc.execute(statement + " WHERE 1 = 0");
-			return null;
-		}
-		catch (DataAccessException ex) {
-			JdbcStores.checkReachable(this.dataSource);
-			return ex;
-		}
 	}
 
 	private DedicatedConnection connect(String table, String name) {

@@ -29,6 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import io.processhub.autoconfigure.StoreProperties;
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.StartupWatchdog;
 import io.processhub.store.jdbc.JdbcProcessStore;
 
 /**
@@ -52,6 +53,8 @@ final class JdbcStores {
 
 	private static final String SCRIPTS = "The script for your database is in io/processhub/store/jdbc of the "
 			+ "ProcessHub jar.";
+
+	private static final String JOURNAL_SCRIPT = "classpath:io/processhub/store/jdbc/journal-@@platform@@.sql";
 
 	private JdbcStores() {
 	}
@@ -107,8 +110,17 @@ final class JdbcStores {
 					+ "it, and other nodes do not see them. That is for tests only; otherwise set 'spring.datasource.url'");
 		}
 		H2WriteDelay.disable(dataSource);
-		return new JdbcProcessStore(connections, applicationDataSource,
-				QualifiedPrefix.of(jdbc, properties.tablePrefix()), clock, checkMessageTable(dataSource, properties));
+		String prefix = QualifiedPrefix.of(jdbc, properties.tablePrefix());
+		return new JdbcProcessStore(connections, applicationDataSource, prefix, clock,
+				checkMessageTable(dataSource, properties), () -> requireJournalTable(dataSource, properties, prefix));
+	}
+
+	private static void requireJournalTable(DataSource dataSource, StoreProperties.Jdbc properties, String prefix) {
+		StartupWatchdog.call("the database, to check the journal table", () -> {
+			new OptionalTables(dataSource, properties, JOURNAL_SCRIPT).require(prefix + "JOURNAL",
+					"ID, HUB_ID, PROCESS_ID, RECORDED_AT, EXPIRES_AT, BODY", "EXPIRES_AT", "@HubProcess(journal)");
+			return true;
+		});
 	}
 
 	private static void checkProcessTable(JdbcTemplate jdbc, String table, ProcessStoreSchema schema) {

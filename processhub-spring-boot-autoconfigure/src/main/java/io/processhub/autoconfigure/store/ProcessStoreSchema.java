@@ -44,7 +44,7 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	 * table name, and is absent if the prefix belongs to an index name.
 	 */
 	private static final Pattern NAMES = Pattern
-		.compile(DEFAULT_PREFIX + "(PROCESS\\b|MESSAGE\\b|NODE\\b|MEMBER_LIST\\b)?");
+		.compile(DEFAULT_PREFIX + "(PROCESS\\b|MESSAGE\\b|JOURNAL\\b|NODE\\b|MEMBER_LIST\\b)?");
 
 	private static final String MESSAGES = "classpath:io/processhub/store/jdbc/messages-@@platform@@.sql";
 

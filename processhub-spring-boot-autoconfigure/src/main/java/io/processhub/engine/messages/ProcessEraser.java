@@ -20,14 +20,15 @@ import io.processhub.StopOptions;
 import io.processhub.StopResult;
 import io.processhub.engine.lifecycle.ProcessCommands;
 import io.processhub.engine.lifecycle.SpecReader;
+import io.processhub.engine.rows.JournalCleaner;
 import io.processhub.engine.support.StopResults;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.WorkflowMessageStore;
 
 /**
- * Stops processes and deletes their durable messages. The messages are deleted before the
- * stop, because they would start an on-demand process again. They are deleted once more
- * afterwards, for those that arrived or were handled in between.
+ * Stops processes and deletes their durable messages and journals. The messages are
+ * deleted before the stop, because they would start an on-demand process again. They are
+ * deleted once more afterwards, for those that arrived or were handled in between.
  */
 public final class ProcessEraser {
 
@@ -51,11 +52,15 @@ public final class ProcessEraser {
 
 	private final SpecReader specs;
 
-	public ProcessEraser(WorkflowMessages messages, MessageWriter writer, ProcessCommands commands, SpecReader specs) {
+	private final JournalCleaner journals;
+
+	public ProcessEraser(WorkflowMessages messages, MessageWriter writer, ProcessCommands commands, SpecReader specs,
+			JournalCleaner journals) {
 		this.messages = messages;
 		this.writer = writer;
 		this.commands = commands;
 		this.specs = specs;
+		this.journals = journals;
 	}
 
 	public CompletionStage<StopResult> erase(Collection<String> processIds, StopOptions options) {
@@ -85,7 +90,7 @@ public final class ProcessEraser {
 
 	private CompletionStage<StopResult> stop(WorkflowMessageStore workflows, List<String> ids, StopOptions options) {
 		return this.commands.stop(ids, options)
-			.thenCompose((result) -> deleteMessages(ids, WAIT)
+			.thenCompose((result) -> deleteMessages(ids, WAIT).thenCompose((deleted) -> this.journals.erase(ids))
 				.thenCompose((deleted) -> this.messages.table().queryForCaller((store, hub) -> {
 					workflows.forgetKeys(hub, ids);
 					return result;

@@ -127,7 +127,7 @@ public final class ProcessExpiry {
 	private CompletionStage<Boolean> remove(Map<String, Long> epochs) {
 		ProjectedRows rows = this.store.projected();
 		return this.store
-			.skippingLocked(List.copyOf(epochs.keySet()), (store, ids) -> rows.beginRemoval(ids,
+			.skippingLocked(List.copyOf(epochs.keySet()), (store, ids) -> rows.beginExpiry(ids,
 					(process, passivated) -> passivated && Objects.equals(epochs.get(process.id()), process.epoch())))
 			.thenCompose(rows::finishInBackground)
 			.handle((done, failure) -> failure == null);

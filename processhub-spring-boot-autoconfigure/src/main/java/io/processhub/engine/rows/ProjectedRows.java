@@ -30,6 +30,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.state.Projection;
+import io.processhub.store.JournalStore;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.StoredProcess;
@@ -86,6 +87,10 @@ public final class ProjectedRows {
 		return (WorkflowProcessStore) Objects.requireNonNull(this.store);
 	}
 
+	@Nullable JournalStore journal() {
+		return (this.store != null) ? this.store.journal() : null;
+	}
+
 	/**
 	 * Return the executor for projections, which are application code and may block.
 	 */
@@ -116,13 +121,25 @@ public final class ProjectedRows {
 	 * Blocks.
 	 */
 	List<Removal> beginRemoval(Collection<String> ids, BiPredicate<StoredProcess, Boolean> condition) {
+		return beginRemoval(ids, condition, false);
+	}
+
+	/**
+	 * Begin a removal that also deletes the journals of the processes. Blocks.
+	 */
+	List<Removal> beginExpiry(Collection<String> ids, BiPredicate<StoredProcess, Boolean> condition) {
+		return beginRemoval(ids, condition, true);
+	}
+
+	private List<Removal> beginRemoval(Collection<String> ids, BiPredicate<StoredProcess, Boolean> condition,
+			boolean withJournal) {
 		Map<String, Removal> found = new LinkedHashMap<>();
 		if (!ids.isEmpty()) {
-			store().removeIf(this.context.hubId(), ids, (process, passivated) -> {
+			removeIf(ids, withJournal, (process, passivated) -> {
 				if (!condition.test(process, passivated)) {
 					return false;
 				}
-				Removal removal = removalOf(process, condition);
+				Removal removal = removalOf(process, condition, withJournal);
 				found.put(process.id(), removal);
 				return removal.isDone();
 			});
@@ -131,14 +148,22 @@ public final class ProjectedRows {
 		return List.copyOf(found.values());
 	}
 
-	private Removal removalOf(StoredProcess process, BiPredicate<StoredProcess, Boolean> condition) {
+	private List<StoredProcess> removeIf(Collection<String> ids, boolean withJournal,
+			BiPredicate<StoredProcess, Boolean> condition) {
+		JournalStore journal = withJournal ? journal() : null;
+		return (journal != null) ? journal.removeWithJournalIf(this.context.hubId(), ids, condition)
+				: store().removeIf(this.context.hubId(), ids, condition);
+	}
+
+	private Removal removalOf(StoredProcess process, BiPredicate<StoredProcess, Boolean> condition,
+			boolean withJournal) {
 		try {
 			ProcessType type = typeOf(process);
-			return new Removal(process.id(), condition,
+			return new Removal(process.id(), condition, withJournal,
 					(type != null && type.states().projection() != null) ? type : null, null);
 		}
 		catch (RuntimeException ex) {
-			return new Removal(process.id(), condition, null, ex);
+			return new Removal(process.id(), condition, withJournal, null, ex);
 		}
 	}
 
@@ -181,9 +206,8 @@ public final class ProjectedRows {
 		Set<String> found = new HashSet<>();
 		try {
 			projection.inTransaction(() -> {
-				store()
-					.removeIf(this.context.hubId(), List.of(removal.id()),
-							removal.condition().and((process, passivated) -> hasType(process, type)))
+				removeIf(List.of(removal.id()), removal.withJournal(),
+						removal.condition().and((process, passivated) -> hasType(process, type)))
 					.forEach((process) -> found.add(process.id()));
 				found.forEach(projection.rows()::remove);
 			});
@@ -248,11 +272,12 @@ public final class ProjectedRows {
 	 * @param id the process id
 	 * @param condition the condition, which the transaction of the projection checks
 	 * again
+	 * @param withJournal whether the journal of the process is deleted too
 	 * @param projectedType the type of the process, if the type has a projection
 	 * @param unreadable the reason why the type is unknown, if any
 	 */
-	record Removal(String id, BiPredicate<StoredProcess, Boolean> condition, @Nullable ProcessType projectedType,
-			@Nullable RuntimeException unreadable) {
+	record Removal(String id, BiPredicate<StoredProcess, Boolean> condition, boolean withJournal,
+			@Nullable ProcessType projectedType, @Nullable RuntimeException unreadable) {
 
 		boolean isDone() {
 			return this.projectedType == null && this.unreadable == null;

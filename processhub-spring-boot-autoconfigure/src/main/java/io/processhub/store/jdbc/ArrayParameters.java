@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ArrayParameters {
 
-	private final List<Object> values = new ArrayList<>();
+	private final List<@Nullable Object> values = new ArrayList<>();
 
-	ArrayParameters value(Object value) {
+	ArrayParameters value(@Nullable Object value) {
 		this.values.add(value);
 		return this;
 	}

@@ -218,12 +218,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
-		change(hub, id,
-				() -> this.jdbc.update(
-						"UPDATE " + this.table + " SET PHASE = ?, DUE_AT = ?, ATTEMPTS = ?, LAST_ERROR = ? "
-								+ "WHERE ID = ? AND ATTEMPTS < ?" + AND_PHASE + "= " + MessageRows.WAITING,
-						(retryAt != null) ? MessageRows.DELAYED : MessageRows.FAILED, MessageRows.time(retryAt),
-						attempts, error, id, attempts));
+		change(hub, id, () -> this.rows.fail(this.jdbc, id, attempts, error, retryAt));
 	}
 
 	@Override

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import io.processhub.store.CommitReader;
+import io.processhub.store.JournalStore;
 import io.processhub.store.KeyedMessages;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.MessageStore;
@@ -104,6 +107,8 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 
 	private final MessageStore messages;
 
+	private final JournalStore journal;
+
 	private final @Nullable String noMessages;
 
 	/**
@@ -141,6 +146,21 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	 */
 	public JdbcProcessStore(DataSource dataSource, DataSource applicationDataSource, String tablePrefix, Clock clock,
 			@Nullable String noMessages) {
+		this(dataSource, applicationDataSource, tablePrefix, clock, noMessages, () -> {
+		});
+	}
+
+	/**
+	 * Create a store that can also create its journal table.
+	 * @param dataSource the data source for the store's own statements
+	 * @param applicationDataSource the application's data source for the same database
+	 * @param tablePrefix the prefix of the table names
+	 * @param clock the clock for the modification times of rows
+	 * @param noMessages the reason why there is no message table, if any
+	 * @param journalInitializer runs at startup if a process type has a journal
+	 */
+	public JdbcProcessStore(DataSource dataSource, DataSource applicationDataSource, String tablePrefix, Clock clock,
+			@Nullable String noMessages, Runnable journalInitializer) {
 		this.applicationDataSource = applicationDataSource;
 		this.jdbc = new StoreTemplate(dataSource);
 		this.transaction = new ReadCommittedTransactions(dataSource, tablePrefix, clock);
@@ -157,11 +177,15 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
 		this.markers = new TransactionMarkers(dataSource, this.table, clock);
 		this.joined = new JoinedWrites(dataSource, tablePrefix + "MESSAGE");
-		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states, keys);
+		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states, keys,
+				new JournalRows(tablePrefix + "JOURNAL"));
 		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, applicationDataSource,
 				tablePrefix + "MESSAGE", this.messageRows, this.batches, this.markers, this.joined, clock);
 		this.requests = new CancellableRequests(tablePrefix + "MESSAGE", this.messageRows);
 		this.noMessages = noMessages;
+		this.journal = new JdbcJournalStore(this, this.jdbc, this.transaction,
+				new JournalTable(tablePrefix + "JOURNAL", journalInitializer, noMessages), this.states,
+				this.messageRows);
 	}
 
 	@Override
@@ -282,17 +306,23 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	@Override
 	public List<StoredProcess> removeIf(String hub, Collection<String> ids,
 			BiPredicate<StoredProcess, Boolean> condition) {
-		List<StoredProcess> ended = (transaction() instanceof JdbcStoreTransaction open)
-				? removeIf(open.forWrite(), hub, ids, condition)
-				: this.transaction.change(hub, ids.stream(), () -> removeIf(this.jdbc, hub, ids, condition));
-		ended.forEach((process) -> this.states.acknowledged().forget(hub, process.id()));
-		return ended;
+		return removeIf(hub, ids, condition, (jdbc, ended) -> {
+		});
 	}
 
-	private List<StoredProcess> removeIf(JdbcTemplate jdbc, String hub, Collection<String> ids,
-			BiPredicate<StoredProcess, Boolean> condition) {
-		List<StoredProcess> ended = this.removed.removeIf(jdbc, hub, ids, condition, this.clock.millis());
-		cancelRequests(jdbc, hub, ended.stream().map(StoredProcess::id).toList());
+	List<StoredProcess> removeIf(String hub, Collection<String> ids, BiPredicate<StoredProcess, Boolean> condition,
+			BiConsumer<JdbcTemplate, List<String>> beforeCommit) {
+		Function<JdbcTemplate, List<StoredProcess>> removal = (jdbc) -> {
+			List<StoredProcess> found = this.removed.removeIf(jdbc, hub, ids, condition, this.clock.millis());
+			List<String> foundIds = found.stream().map(StoredProcess::id).toList();
+			cancelRequests(jdbc, hub, foundIds);
+			beforeCommit.accept(jdbc, foundIds);
+			return found;
+		};
+		List<StoredProcess> ended = (transaction() instanceof JdbcStoreTransaction open)
+				? removal.apply(open.forWrite())
+				: this.transaction.change(hub, ids.stream(), () -> removal.apply(this.jdbc));
+		ended.forEach((process) -> this.states.acknowledged().forget(hub, process.id()));
 		return ended;
 	}
 
@@ -416,6 +446,11 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 			throw new UnsupportedOperationException(this.noMessages);
 		}
 		return this.messages;
+	}
+
+	@Override
+	public JournalStore journal() {
+		return this.journal;
 	}
 
 	@Override

@@ -8,6 +8,7 @@ package io.processhub.store.jdbc;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 import javax.sql.DataSource;
 
@@ -110,17 +111,30 @@ final class JdbcStoreTransaction implements StoreTransaction {
 
 	@Override
 	public boolean save(String hub, StateSave save) {
-		if (TransactionWatch.of(this.bound, this.markers)
-			.writeWithCheck((expressions) -> this.joined.isSerializable(this.jdbc) ? null
-					: this.states.saveReturning(this.jdbc, hub, save, expressions))) {
+		return tryWithOneStatement(hub, save,
+				(expressions) -> this.states.saveReturning(this.jdbc, hub, save, expressions))
+				|| write(hub, save,
+						() -> this.states.save(this.jdbc, hub, List.of(save)).getOrDefault(save.id(), false));
+	}
+
+	private boolean tryWithOneStatement(String hub, StateSave save, Function<String, @Nullable String> statement) {
+		boolean saved = TransactionWatch.of(this.bound, this.markers)
+			.writeWithCheck(
+					(expressions) -> this.joined.isSerializable(this.jdbc) ? null : statement.apply(expressions));
+		if (saved) {
 			this.states.acknowledged().addIfCommitted(hub, save, end());
-			return true;
 		}
-		return write(hub, save, () -> this.states.save(this.jdbc, hub, List.of(save)).getOrDefault(save.id(), false));
+		return saved;
 	}
 
 	@Override
 	public boolean saveWithMessages(String hub, StateCommit commit) {
+		boolean onlyJournal = !commit.changes().isEmpty()
+				&& commit.changes().stream().allMatch((each) -> JournalRows.isEntry(each.change()));
+		if (onlyJournal && tryWithOneStatement(hub, commit.save(), (expressions) -> this.states
+			.saveWithJournalReturning(this.jdbc, hub, commit, this.messages.journal(), expressions))) {
+			return true;
+		}
 		BooleanSupplier save = () -> {
 			commit.changes().forEach((each) -> reportKey(hub, each.change()));
 			return this.messages.save(this.jdbc, hub, List.of(commit), true).get(0);

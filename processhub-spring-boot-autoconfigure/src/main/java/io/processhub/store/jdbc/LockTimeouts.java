@@ -51,7 +51,7 @@ final class LockTimeouts {
 
 	private static final String TABLE_LOCKS = """
 			SELECT COUNT(*) > 0 FROM PG_LOCKS
-			WHERE LOCKTYPE = 'relation' AND RELATION IN (TO_REGCLASS(?), TO_REGCLASS(?))
+			WHERE LOCKTYPE = 'relation' AND RELATION IN (TO_REGCLASS(?), TO_REGCLASS(?), TO_REGCLASS(?))
 				AND DATABASE = (SELECT OID FROM PG_DATABASE WHERE DATNAME = CURRENT_DATABASE())
 				AND MODE IN ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')""";
 
@@ -60,6 +60,8 @@ final class LockTimeouts {
 	private final String processTable;
 
 	private final String messageTable;
+
+	private final String journalTable;
 
 	private final Clock clock;
 
@@ -77,6 +79,7 @@ final class LockTimeouts {
 		this.jdbc = new JdbcTemplate(dataSource);
 		this.processTable = tablePrefix + "PROCESS";
 		this.messageTable = tablePrefix + "MESSAGE";
+		this.journalTable = tablePrefix + "JOURNAL";
 		this.clock = clock;
 	}
 
@@ -152,8 +155,8 @@ final class LockTimeouts {
 	 * timeout for tables as for rows.
 	 */
 	private boolean isTableLocked() {
-		return this.dialect == Dialect.POSTGRESQL && Boolean.TRUE
-			.equals(this.jdbc.queryForObject(TABLE_LOCKS, Boolean.class, this.processTable, this.messageTable));
+		return this.dialect == Dialect.POSTGRESQL && Boolean.TRUE.equals(this.jdbc.queryForObject(TABLE_LOCKS,
+				Boolean.class, this.processTable, this.messageTable, this.journalTable));
 	}
 
 	void checkProcesses(String hub, Stream<String> ids) {

@@ -81,10 +81,17 @@ final class MessageRows {
 
 	private final MessageKeys keys;
 
-	MessageRows(String table, StateRows states, MessageKeys keys) {
+	private final JournalRows journal;
+
+	MessageRows(String table, StateRows states, MessageKeys keys, JournalRows journal) {
 		this.table = table;
 		this.states = states;
 		this.keys = keys;
+		this.journal = journal;
+	}
+
+	JournalRows journal() {
+		return this.journal;
 	}
 
 	MessageKeys keys() {
@@ -92,9 +99,10 @@ final class MessageRows {
 	}
 
 	/**
-	 * Save the state of processes, and in the same transaction insert the messages that
-	 * they have sent and remove those that they have handled. A commit is skipped
-	 * entirely unless its process is running under the same epoch according to its row.
+	 * Save the state of processes, and in the same transaction insert their journal
+	 * entries and the messages that they have sent and remove those that they have
+	 * handled. A commit is skipped entirely unless its process is running under the same
+	 * epoch according to its row.
 	 * @param joined whether the transaction belongs to the application
 	 * @return for each commit, whether it was accepted
 	 */
@@ -121,6 +129,9 @@ final class MessageRows {
 		if (!newest.isEmpty()) {
 			this.states.replace(jdbc, hub, List.copyOf(newest.values()));
 		}
+		this.journal.add(jdbc, hub,
+				only(NewMessage.class, changes).stream().filter(NewMessage::isJournalEntry).toList());
+		changes.removeIf(JournalRows::isEntry);
 		remove(jdbc, only(HandledMessage.class, changes));
 		addAndCancelTimeouts(jdbc, hub, only(NewMessage.class, changes), joined);
 		return accepted;
@@ -290,6 +301,17 @@ final class MessageRows {
 				deleted.stream().sorted().map((id) -> new Object[] { id }).toList());
 		JdbcProcessStore.update(jdbc, "UPDATE " + this.table + " SET PHASE = " + HANDLED
 				+ ", DUE_AT = ?, BODY = NULL, LAST_ERROR = NULL WHERE ID = ?", kept);
+	}
+
+	/**
+	 * Record a failed attempt.
+	 * @return {@code false} if the message is not waiting, or already has that attempt
+	 */
+	boolean fail(JdbcTemplate jdbc, long id, int attempts, String error, @Nullable Instant retryAt) {
+		return jdbc.update(
+				"UPDATE " + this.table + " SET PHASE = ?, DUE_AT = ?, ATTEMPTS = ?, LAST_ERROR = ? "
+						+ "WHERE ID = ? AND ATTEMPTS < ? AND PHASE + 0 = " + WAITING,
+				(retryAt != null) ? DELAYED : FAILED, time(retryAt), attempts, error, id, attempts) > 0;
 	}
 
 	/**

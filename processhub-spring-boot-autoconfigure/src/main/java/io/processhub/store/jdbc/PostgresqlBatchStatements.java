@@ -121,6 +121,7 @@ final class PostgresqlBatchStatements {
 				.collect(Collectors.joining(" UNION ALL "));
 			case CANCEL -> format(CANCEL, IF_SAVED, "");
 			case ADD -> format(ADD, IF_SAVED + (parts.contains(Part.DELETE) ? AFTER_DELETE : ""), "") + " RETURNING 1";
+			case JOURNAL -> new JournalRows(this.prefix + "JOURNAL").insertFromArrays(IF_SAVED);
 		};
 	}
 
@@ -166,7 +167,12 @@ final class PostgresqlBatchStatements {
 		/**
 		 * Inserts messages.
 		 */
-		ADD("ADDED");
+		ADD("ADDED"),
+
+		/**
+		 * Inserts the journal entries of the saved processes.
+		 */
+		JOURNAL("RECORDED");
 
 		private final String alias;
 

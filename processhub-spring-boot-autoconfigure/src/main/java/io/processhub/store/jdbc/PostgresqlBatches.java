@@ -144,6 +144,11 @@ final class PostgresqlBatches {
 		List<Owned<NewMessage>> sent = changes(commits, NewMessage.class);
 		bindHandled(parts, parameters, null, changes(commits, HandledMessage.class));
 		bindSent(parts, parameters, hub, sent);
+		List<NewMessage> entries = JournalRows.entriesOf(commits);
+		if (!entries.isEmpty()) {
+			parts.add(Part.JOURNAL);
+			JournalRows.bind(parameters, hub, entries);
+		}
 		return commit(hub, this.statements.get(parts), parameters, commits.size(), sent, reader);
 	}
 
@@ -221,7 +226,7 @@ final class PostgresqlBatches {
 	/**
 	 * Return the highest revision of a row that contains no part of a commit.
 	 */
-	private static long highestRevision(StateCommit commit) {
+	static long highestRevision(StateCommit commit) {
 		long first = commit.save().revision();
 		for (StateCommit.Change change : commit.changes()) {
 			first = Math.min(first, change.revision());
@@ -233,7 +238,7 @@ final class PostgresqlBatches {
 		List<Owned<T>> changes = new ArrayList<>();
 		for (StateCommit commit : commits) {
 			for (StateCommit.Change change : commit.changes()) {
-				if (type.isInstance(change.change())) {
+				if (type.isInstance(change.change()) && !JournalRows.isEntry(change.change())) {
 					changes.add(new Owned<>(commit.save().id(), type.cast(change.change())));
 				}
 			}

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 
+import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoredState;
 
@@ -173,6 +174,23 @@ final class StateRows {
 		return DataAccessUtils.singleResult(jdbc.query(updateStatement() + " RETURNING " + expressions,
 				(row, number) -> row.getString(1), arguments(hub, save, this.clock.millis(),
 						this.acknowledged.lowestRevision(hub, save), save.revision())));
+	}
+
+	/**
+	 * Save a state as {@link #saveReturning} does, and insert the journal entries of its
+	 * commit in the same statement.
+	 */
+	@Nullable String saveWithJournalReturning(JdbcTemplate jdbc, String hub, StateCommit commit, JournalRows journal,
+			String expressions) {
+		ArrayParameters parameters = new ArrayParameters();
+		for (Object argument : arguments(hub, commit.save(), this.clock.millis(),
+				this.acknowledged.lowestRevision(hub, commit.save()), PostgresqlBatches.highestRevision(commit))) {
+			parameters.value(argument);
+		}
+		JournalRows.bind(parameters, hub, JournalRows.entriesOf(List.of(commit)));
+		String sql = "WITH SAVED AS (" + updateStatement() + " RETURNING " + expressions + "), RECORDED AS ("
+				+ journal.insertFromArrays("EXISTS (SELECT FROM SAVED)") + ") SELECT * FROM SAVED";
+		return DataAccessUtils.singleResult(jdbc.query(sql, parameters::bind, (row, number) -> row.getString(1)));
 	}
 
 	private String updateStatement() {

@@ -80,7 +80,7 @@ class DatabaseServerTests {
 			jdbc.execute("VACUUM ANALYZE PROCESSHUB_MESSAGE");
 			MessageQueues queues = new MessageQueues(jdbc, "PROCESSHUB_MESSAGE");
 			MessageRows rows = new MessageRows("PROCESSHUB_MESSAGE", new StateRows("", Clock.systemUTC()),
-					new MessageKeys("PROCESSHUB_MESSAGE", new KeyedMessages(Clock.systemUTC())));
+					new MessageKeys("PROCESSHUB_MESSAGE", new KeyedMessages(Clock.systemUTC())), new JournalRows(""));
 			LongSupplier rowsRead = () -> jdbc.queryForObject(
 					"SELECT SUM(PG_STAT_GET_XACT_TUPLES_RETURNED(OID)) FROM PG_CLASS WHERE RELNAME LIKE 'processhub_message%'",
 					Long.class);
@@ -230,7 +230,8 @@ class DatabaseServerTests {
 			this.database.setJdbcUrl(this.server.url());
 			String script = "io/processhub/store/jdbc/schema-%s.sql".formatted(this.server.url().split(":")[1]);
 			DatabasePopulatorUtils.execute(new ResourceDatabasePopulator(new ClassPathResource(script),
-					new ClassPathResource(script.replace("schema-", "messages-"))), this.database);
+					new ClassPathResource(script.replace("schema-", "messages-")),
+					new ClassPathResource(script.replace("schema-", "journal-"))), this.database);
 		}
 
 		@Test

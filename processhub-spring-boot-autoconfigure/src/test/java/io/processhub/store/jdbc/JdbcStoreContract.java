@@ -12,9 +12,12 @@ import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -29,18 +32,22 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
-import io.processhub.contract.MessageStoreContract;
+import io.processhub.contract.JournalStoreContract;
+import io.processhub.store.JournalStore;
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
+import io.processhub.store.StateCommit;
+import io.processhub.store.StoreTransaction;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.StoredProcess;
 import io.processhub.store.TakeCause;
@@ -53,7 +60,7 @@ import static org.assertj.core.api.Assertions.tuple;
 /**
  * What {@link JdbcProcessStore} must do on every database.
  */
-abstract class JdbcStoreContract extends MessageStoreContract {
+abstract class JdbcStoreContract extends JournalStoreContract {
 
 	/**
 	 * Unique, because several test classes can share a database.
@@ -85,6 +92,67 @@ abstract class JdbcStoreContract extends MessageStoreContract {
 		});
 		assertThatExceptionOfType(DataAccessException.class).as("there is one")
 			.isThrownBy(() -> jdbc.execute("CREATE INDEX ph_PROCESS_WAKE ON shop.ph_PROCESS (HUB_ID)"));
+	}
+
+	@Test
+	void journalTableIsCreatedOnDemandAndFoundByRunningNodes() {
+		String prefix = "shop.j" + UUID.randomUUID().toString().substring(0, 8) + "_";
+		new JdbcTemplate(database()).execute("CREATE SCHEMA IF NOT EXISTS shop");
+		application(database(), prefix).run((context) -> {
+			JdbcProcessStore store = context.getBean(JdbcProcessStore.class);
+			JournalStore other = new JdbcProcessStore(database(), database(), prefix, Clock.systemUTC(), null)
+				.journal();
+			assertThat(other.read(HUB, "a", 0, true, 1, Instant.EPOCH)).isEmpty();
+			assertThat(other.delete(HUB, List.of("a"))).isFalse();
+			assertThat(other.deleteExpired(Instant.EPOCH)).isFalse();
+			assertThatExceptionOfType(UnsupportedOperationException.class).isThrownBy(other::initialize)
+				.withMessageContaining(prefix + "JOURNAL is missing");
+			store.journal().initialize();
+			store.take(HUB, List.of(new TakeRequest("a", 7, 1, 10, "node", new byte[0], TakeCause.STARTED)));
+			store.messages().save(HUB, List.of(journaled("a", 10, 1, "1")));
+			assertThat(other.read(HUB, "a", 0, true, 1, Instant.EPOCH)).hasSize(1);
+			other.delete(HUB, List.of("a"));
+			assertThat(store.journal().read(HUB, "a", 0, true, 1, Instant.EPOCH)).isEmpty();
+		});
+	}
+
+	@Test
+	void journalEntriesShareTheOutcomeOfATransaction() {
+		takeAll("a");
+		StateCommit committed = journaled("a", 10, 2, "1", "2");
+		assertThat(saveInTransaction(journaled("a", 10, 1, "rolled back"), TransactionStatus::setRollbackOnly))
+			.isTrue();
+		assertThat(saveInTransaction(committed, TransactionStatus::flush)).isTrue();
+		assertThat(saveInTransaction(new StateCommit(journaled("a", 10, 3).save(), committed.changes()),
+				TransactionStatus::flush))
+			.isTrue();
+		assertThat(saveInTransaction(journaled("a", 9, 4, "fenced"), TransactionStatus::flush)).isFalse();
+		new TransactionTemplate(new JdbcTransactionManager(database())).executeWithoutResult((status) -> {
+			assertThat(journal().removeWithJournalIf(journalHub(), List.of("a"), (process, passivated) -> true))
+				.hasSize(1);
+			status.setRollbackOnly();
+		});
+		assertThat(journalOf("a")).containsExactly("1", "2");
+	}
+
+	@Test
+	void journalIsDeletedBesideAnUncommittedEntry() {
+		takeAll("a", "b");
+		saveAll(journaled("a", 10, 1, Collections.nCopies(50, "erased").toArray(String[]::new)));
+		saveInTransaction(journaled("b", 10, 1, "open"),
+				(status) -> CompletableFuture.runAsync(() -> journal().delete(journalHub(), List.of("a"))).join());
+		assertThat(journalOf("a")).isEmpty();
+	}
+
+	private boolean saveInTransaction(StateCommit commit, Consumer<TransactionStatus> afterSave) {
+		return new TransactionTemplate(new JdbcTransactionManager(database())).execute((status) -> {
+			StoreTransaction transaction = Objects.requireNonNull(store().transaction());
+			transaction.begin();
+			transaction.beforeLastSave();
+			boolean saved = transaction.saveWithMessages(journalHub(), commit);
+			afterSave.accept(status);
+			return saved;
+		});
 	}
 
 	@Test
