@@ -68,7 +68,7 @@ class OrdersPageE2eTests {
 		this.browser.takeScreenshot("stored-requests");
 
 		this.browser.open(other.address() + "/processhub", "light");
-		awaitText("#tasks", "charge 1 0 0 0", "refund 0 0 0 0");
+		awaitText("#task-summary", "charge 1 0 0 0", "refund 0 0 0 0");
 		this.browser.takeScreenshot("tasks");
 		assertThat(this.browser.problems()).isEmpty();
 	}

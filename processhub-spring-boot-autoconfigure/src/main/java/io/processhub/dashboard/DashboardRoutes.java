@@ -53,6 +53,7 @@ final class DashboardRoutes {
 			process-journal search search-passivated open-requests stored-state places
 			cells.js columns.js events names move drain undrain
 			charts.js overview.css overview.js load-report
+			cards.js tasks.css tasks.js task-report pause-task resume-task
 			list-stored list-reminders repeat-reminder drop-reminder
 			store.js list-messages repeat-message drop-message retry-messages
 			letters.css letters.js progress.js dead-letters repeat-dead-letters drop-dead-letters
@@ -74,6 +75,8 @@ final class DashboardRoutes {
 
 	private final DashboardFeed feed;
 
+	private final DashboardTasks tasks;
+
 	private final DashboardStore store;
 
 	private final DashboardDeadLetters letters;
@@ -88,6 +91,7 @@ final class DashboardRoutes {
 		this.store = new DashboardStore(showStates, DashboardStore.TIMEOUT);
 		this.letters = new DashboardDeadLetters(hubs, this.store);
 		this.readOnly = readOnly;
+		this.tasks = new DashboardTasks(hubs, this.store);
 		this.process = new DashboardProcess(hubs, this.store);
 	}
 
@@ -161,6 +165,7 @@ final class DashboardRoutes {
 	private DashboardResponse query(DashboardRequest request, ProcessHubOperations hub) {
 		return switch (request.path()) {
 			case "/events" -> new DashboardResponse(HttpURLConnection.HTTP_OK, "text/event-stream", "");
+			case "/task-report" -> this.tasks.report(request);
 			case "/load-report" -> this.store.report(this.hubs, request.hub());
 			case "/open-requests" -> this.store.requests(this.hubs, request);
 			case "/process" -> json(hub.lookup(request.parameter("id"))
@@ -203,6 +208,7 @@ final class DashboardRoutes {
 			.map((result) -> DashboardResponse
 				.text(result.done() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_CONFLICT, result.text()))
 			.or(() -> this.letters.change(request))
+			.or(() -> this.tasks.change(request))
 			.or(() -> this.store.change(hub, request.path(), id))
 			.orElse(NOT_FOUND);
 	}

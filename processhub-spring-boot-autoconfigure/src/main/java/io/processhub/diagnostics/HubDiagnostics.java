@@ -23,6 +23,13 @@ public interface HubDiagnostics extends WarningSource {
 	CompletionStage<HubReport> report();
 
 	/**
+	 * Collect the backlog and the running attempts of the tasks from all nodes.
+	 * @param name the name of a task, or an empty string for all tasks
+	 * @return completes within a second, without the parts that have taken longer
+	 */
+	CompletionStage<TaskOverview> tasks(String name);
+
+	/**
 	 * Return the bulk operations on dead letters.
 	 * @throws IllegalStateException if the hub has no table for durable messages
 	 */

@@ -54,6 +54,18 @@ public record HubReport(boolean quorum, int failedProcesses, List<Node> nodes, @
 	}
 
 	/**
+	 * Call an action with the name of a node and the running attempts of each of its
+	 * tasks.
+	 */
+	void forEachTask(BiConsumer<String, RunningAttempts> action) {
+		forEachReport((node, report) -> {
+			if (report.tasks() != null) {
+				report.tasks().forEach((task) -> action.accept(node, task));
+			}
+		});
+	}
+
+	/**
 	 * The entry of one node in the report.
 	 *
 	 * @param name the name of the node

@@ -57,6 +57,7 @@ final class Problems {
 		problems.checkHub(report);
 		methods.forEach((method) -> problems.checkMethod(method.history()));
 		tasks.forEach(problems::checkTask);
+		report.forEachTask(problems::checkAttempts);
 		report.forEachReport(problems::checkProcesses);
 		problems.observed.forEach(problems::describe);
 		report.forEachReport(problems::checkNode);
@@ -136,9 +137,18 @@ final class Problems {
 		}
 		else {
 			List<String> queues = progress.stalledQueues();
-			add(subject, false, "The queue '%s' %s not advanced for at least %,d s.", queues.get(0),
+			String key = queues.get(0).substring(task.type().length() + 1);
+			add(subject, false, "The queue%s %s not advanced for at least %,d s.",
+					key.isEmpty() ? "" : " of the key '" + key + "'",
 					(queues.size() == 1) ? "has" : "and " + count(queues.size() - 1, "other", "others") + " have",
 					seconds);
+		}
+	}
+
+	private void checkAttempts(String node, RunningAttempts attempts) {
+		if (attempts.hung() > 0 && !attempts.oldest().isEmpty()) {
+			observe(new Subject(attempts.type(), attempts.task(), null), Symptom.HUNG_ATTEMPTS, node, attempts.hung(),
+					attempts.oldest().get(0).duration().toSeconds());
 		}
 	}
 
@@ -182,6 +192,8 @@ final class Problems {
 		String where = (extent.nodes.size() > 2) ? extent.nodes.size() + " nodes" : String.join(" and ", extent.nodes);
 		String what = switch (key.getValue()) {
 			case SLOW_HANDLERS -> count(extent.total, "handler has", "handlers have") + " been running for up to %,d s";
+			case HUNG_ATTEMPTS ->
+				count(extent.total, "hung attempt has", "hung attempts have") + " been running for up to %,d s";
 			case ALL_THREADS -> "this type occupies all worker threads";
 			case NO_PERMIT ->
 				count(extent.total, "process waits", "processes wait") + " because of maxConcurrency = %d";
@@ -240,7 +252,7 @@ final class Problems {
 	 */
 	private enum Symptom {
 
-		SLOW_HANDLERS, ALL_THREADS, NO_PERMIT, DEEP_MAILBOX
+		SLOW_HANDLERS, HUNG_ATTEMPTS, ALL_THREADS, NO_PERMIT, DEEP_MAILBOX
 
 	}
 

@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -43,33 +42,24 @@ public final class ReportJson {
 		});
 		return object("problems", Problems.of(report, methods, tasks).stream().map(ReportJson::problem).toList(),
 				"intervalSeconds", Intervals.SECONDS, "methods", methods.stream().map(ReportJson::method).toList(),
-				"handlers", largest(handlers, "millis"), "mailboxes", largest(mailboxes, "depth"), "nodes",
+				"handlers", largest(handlers, "millis", ProcessLoad.LISTED), "mailboxes",
+				largest(mailboxes, "depth", ProcessLoad.LISTED), "nodes",
 				report.nodes().stream().map(ReportJson::node).toList(), "messages",
 				(report.backlog() != null) ? backlog(report.backlog()) : null, "tasks",
-				tasks.stream().map(ReportJson::task).toList());
+				tasks.stream()
+					.map((task) -> task.backlog().name())
+					.map((name) -> new TaskJson(report, tasks, name::equals).toJson(name, 1))
+					.toList());
 	}
 
 	public static Map<String, Object> ofRequests(List<RequestSummary> requests) {
 		return object("requests", requests.stream().map(ProcessJson::request).toList());
 	}
 
-	private static Map<String, Object> task(TaskReport report) {
-		TaskBacklog task = report.backlog();
-		List<String> capped = task.capped().stream().flatMap((status) -> switch (status) {
-			case WAITING, STUCK -> Stream.of("waiting");
-			case DELAYED -> Stream.of("delayed", "retrying");
-			case FAILED -> Stream.of("dead");
-		}).sorted().toList();
-		return object("name", task.name(), "type", task.type(), "waiting", task.waiting(), "delayed", task.delayed(),
-				"retrying", task.retrying(), "dead", task.dead(), "capped", capped, "oldestAgeMillis",
-				(task.oldestAge() != null) ? task.oldestAge().toMillis() : null, "attemptsPerSecond",
-				Math.round(100 * report.rate()) / 100.0, "stalled", report.stalled(), "paused", task.paused());
-	}
-
-	private static List<Map<String, Object>> largest(List<Map<String, Object>> objects, String name) {
+	static List<Map<String, Object>> largest(List<Map<String, Object>> objects, String name, int limit) {
 		return objects.stream()
 			.sorted(Comparator.comparingLong((object) -> -((Number) object.getOrDefault(name, 0)).longValue()))
-			.limit(ProcessLoad.LISTED)
+			.limit(limit)
 			.toList();
 	}
 

@@ -226,7 +226,8 @@ final class MessageDispatcher implements MessageReceiver {
 				.thenApply((reached) -> (writer) -> writer.writeBoolean(reached)));
 			case FIND -> reply(member, frame, this.hub.absence.requested(frame.body())
 				.thenApply((ids) -> (writer) -> writer.writeAll(ids, WireWriter::writeString)));
-			case REPORT -> this.hub.requests.reply(member, frame.correlation(), this.hub.collector.local()::writeTo);
+			case REPORT -> this.hub.requests.reply(member, frame.correlation(),
+					this.hub.collector.onRequest(frame.body())::writeTo);
 			case FAILED_REMINDERS ->
 				this.hub.requests.reply(member, frame.correlation(), this.hub.failedReminders.requested(frame.body()));
 			case WAITS -> this.hub.waitProbes.arrived(frame.body());

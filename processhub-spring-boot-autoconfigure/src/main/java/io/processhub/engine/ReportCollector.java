@@ -21,14 +21,19 @@ import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.HubReport;
 import io.processhub.diagnostics.MessageStatistics;
 import io.processhub.diagnostics.NodeReport;
+import io.processhub.diagnostics.ProcessLoad;
 import io.processhub.diagnostics.ProcessReport;
 import io.processhub.diagnostics.RequestSummary;
+import io.processhub.diagnostics.RunningAttempts;
+import io.processhub.diagnostics.TaskOverview;
 import io.processhub.diagnostics.WarningSource;
 import io.processhub.engine.backlog.MessageGroups;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.engine.tasks.TaskDispatcher;
 import io.processhub.engine.view.Cluster;
 import io.processhub.memory.MemoryBudget;
+import io.processhub.wire.WireReader;
 import io.processhub.work.WorkerPool;
 
 /**
@@ -69,59 +74,96 @@ final class ReportCollector implements HubDiagnostics {
 
 	@Override
 	public CompletionStage<HubReport> report() {
-		return nodes().thenCombine(backlog(), (nodes, backlog) -> new HubReport(this.hub.nodes.cluster().quorum(),
-				this.hub.registry.failed(), nodes, backlog.orElse(null)));
+		return withBacklog(nodes(), TIMEOUT);
+	}
+
+	@Override
+	public CompletionStage<TaskOverview> tasks(String name) {
+		return new TaskCollector(this.hub).collect(name);
+	}
+
+	/**
+	 * Collect a report that lists more attempts of tasks, and omits the processes.
+	 * @param task the name of a task, or an empty string for all tasks
+	 */
+	CompletionStage<HubReport> reportOfTasks(String task, Duration timeout) {
+		return withBacklog(askAll(task, timeout), timeout);
+	}
+
+	private CompletionStage<HubReport> withBacklog(CompletionStage<List<HubReport.Node>> replies, Duration timeout) {
+		return replies.thenCombine(backlog(timeout),
+				(nodes, backlog) -> new HubReport(this.hub.nodes.cluster().quorum(), this.hub.registry.failed(), nodes,
+						backlog.orElse(null)));
 	}
 
 	private synchronized CompletionStage<List<HubReport.Node>> nodes() {
 		CompletableFuture<List<HubReport.Node>> current = this.nodes;
 		if (current == null || (current.isDone() && this.hub.context.now() - this.askedAt >= MAX_AGE.toNanos())) {
 			this.askedAt = this.hub.context.now();
-			Cluster cluster = this.hub.nodes.cluster();
-			List<CompletableFuture<HubReport.Node>> replies = cluster.view()
-				.nodes()
-				.stream()
-				.map((node) -> ask(cluster, node))
-				.toList();
-			current = CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
-				.thenApply((all) -> replies.stream().map(CompletableFuture::join).toList());
+			current = askAll(null, TIMEOUT);
 			this.nodes = current;
 		}
 		return current;
 	}
 
-	private CompletableFuture<HubReport.Node> ask(Cluster cluster, HubNode node) {
+	private CompletableFuture<List<HubReport.Node>> askAll(@Nullable String task, Duration timeout) {
+		Cluster cluster = this.hub.nodes.cluster();
+		List<CompletableFuture<HubReport.Node>> replies = cluster.view()
+			.nodes()
+			.stream()
+			.map((node) -> ask(cluster, node, task, timeout))
+			.toList();
+		return CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
+			.thenApply((all) -> replies.stream().map(CompletableFuture::join).toList());
+	}
+
+	private CompletableFuture<HubReport.Node> ask(Cluster cluster, HubNode node, @Nullable String task,
+			Duration timeout) {
 		String member = cluster.member(node.id());
 		if (cluster.isHere(node)) {
-			return CompletableFuture.completedFuture(new HubReport.Node(node.name(), HubReport.Status.UP, local()));
+			return CompletableFuture.completedFuture(new HubReport.Node(node.name(), HubReport.Status.UP, local(task)));
 		}
 		if (member == null || this.hub.nodes.isSilent(member)) {
 			return CompletableFuture.completedFuture(new HubReport.Node(node.name(), HubReport.Status.SUSPECTED, null));
 		}
-		return this.hub.requests.ask(member, MessageKind.REPORT, 0, TIMEOUT, (writer) -> {
-		})
+		return this.hub.requests
+			.ask(member, MessageKind.REPORT, 64, timeout, (writer) -> writer.writeOptionalString(task))
 			.thenApply((reply) -> new HubReport.Node(node.name(), HubReport.Status.UP, NodeReport.readFrom(reply)))
 			.exceptionally((failure) -> new HubReport.Node(node.name(), HubReport.Status.UNRESPONSIVE, null));
 	}
 
 	/**
-	 * Create the load report of this node.
+	 * Create the load report that another node has requested. Release {@code 841127b0}
+	 * sends no body, and ignores the body that it receives.
 	 */
-	NodeReport local() {
+	NodeReport onRequest(WireReader body) {
+		return local((body.remaining() > 0) ? body.readOptionalString() : null);
+	}
+
+	private NodeReport local(@Nullable String task) {
 		MessageStatistics statistics = this.hub.supervisor.statistics();
 		MemoryBudget memory = this.hub.ports.memory();
 		return new NodeReport(statistics.window(),
 				(this.hub.ports.workers() instanceof WorkerPool pool) ? pool.threads() : 0, memory.used(),
 				memory.limit(), this.hub.store.lag(), this.hub.diagnosis.problems().count(),
-				this.hub.supervisor.inspect(true), statistics.histories(), warnings());
+				(task != null) ? new ProcessLoad(List.of(), List.of(), List.of()) : this.hub.supervisor.inspect(true),
+				statistics.histories(), warnings(), attempts(task));
 	}
 
-	private CompletionStage<Optional<Backlog>> backlog() {
+	private List<RunningAttempts> attempts(@Nullable String task) {
+		if (this.hub.durable == null) {
+			return List.of();
+		}
+		TaskDispatcher tasks = this.hub.durable.tasks();
+		return (task != null) ? tasks.inspect(task, TaskOverview.maxAttempts(task)) : tasks.inspect("", 1);
+	}
+
+	private CompletionStage<Optional<Backlog>> backlog(Duration timeout) {
 		if (this.hub.durable == null) {
 			return CompletableFuture.completedStage(Optional.empty());
 		}
 		MessageGroups groups = this.hub.durable.groups();
-		return TimeLimit.withTimeout(this.hub.context, groups.count(MAX_BACKLOG_AGE), TIMEOUT, groups::last)
+		return TimeLimit.withTimeout(this.hub.context, groups.count(MAX_BACKLOG_AGE), timeout, groups::last)
 			.thenApply(Optional::of);
 	}
 

@@ -6,7 +6,6 @@
 package io.processhub.supervisor;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,12 +13,12 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.diagnostics.MethodStatistics;
 import io.processhub.diagnostics.ProcessLoad;
+import io.processhub.diagnostics.ThreadStack;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandler;
 
@@ -33,8 +32,6 @@ final class LoadInspection {
 	 * The running time from which a handler is listed as slow.
 	 */
 	private static final long SLOW_NANOS = Duration.ofMillis(200).toNanos();
-
-	private static final int MAX_FRAMES = 60;
 
 	private final long now;
 
@@ -108,27 +105,6 @@ final class LoadInspection {
 					.toList());
 	}
 
-	/**
-	 * Return the stack frames of the application, down to the point where the supervisor
-	 * invokes it. The middle of a deep stack is omitted, because the two ends are the
-	 * most informative.
-	 */
-	private static List<String> stackOf(Thread thread) {
-		List<String> frames = new ArrayList<>(Stream.of(thread.getStackTrace())
-			.takeWhile((frame) -> !frame.getClassName().equals(MessageHandler.class.getName()))
-			.map((frame) -> new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(),
-					frame.getLineNumber())
-				.toString())
-			.toList());
-		if (frames.size() > MAX_FRAMES) {
-			List<String> middle = frames.subList(MAX_FRAMES / 3, frames.size() - 2 * MAX_FRAMES / 3);
-			String omission = "... %d more".formatted(middle.size());
-			middle.clear();
-			middle.add(omission);
-		}
-		return frames;
-	}
-
 	private static final class TypeTally {
 
 		private final ProcessType type;
@@ -166,7 +142,8 @@ final class LoadInspection {
 		ProcessLoad.Handler result(boolean withStack) {
 			return new ProcessLoad.Handler(this.process, this.method.type(), this.method.method(),
 					Duration.ofNanos(this.nanos), this.count, (this.thread != null) ? this.thread.getName() : null,
-					(this.thread != null && withStack) ? stackOf(this.thread) : List.of());
+					(this.thread != null && withStack) ? ThreadStack.of(this.thread, MessageHandler.class).frames()
+							: List.of());
 		}
 
 	}

@@ -51,6 +51,7 @@ class DashboardStoreTests {
 	@ParameterizedTest
 	@CsvSource({ "POST, /drop-message, true, true, 405", "POST, /repeat-message, true, true, 405",
 			"POST, /drop-message, false, false, 403", "POST, /drop-reminder, true, true, 405",
+			"POST, /pause-task, true, true, 405", "POST, /resume-task, false, false, 403",
 			"GET, /drop-message, false, true, 404", "GET, /stored-state, false, true, 403",
 			"GET, /list-messages, true, true, 400", "POST, /drop-dead-letters, true, true, 405",
 			"POST, /drop-dead-letters, false, false, 403", "POST, /drop-dead-letters, false, true, 400",

@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
+import com.jayway.jsonpath.JsonPath;
 import com.zaxxer.hikari.HikariDataSource;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -48,6 +50,8 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.core.ProcessHubs;
+import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.RequestFailure;
 import io.processhub.process.TaskContext;
@@ -148,6 +152,38 @@ class BlockingTaskTests {
 		});
 		runIntoTimeout("a");
 		assertTimedOut();
+	}
+
+	@Test
+	void blockedAttemptIsListedWithItsRequesterAndStackUntilItEnds() throws Exception {
+		this.context.register(Requester.class);
+		this.context.registerBean(Report.class, () -> new Report(new CompletableFuture<>()));
+		start(TransactionSetup.H2_JDBC);
+		this.steps.on("a", (run) -> {
+			this.begun.release();
+			this.gate.join();
+		});
+		this.hub.send("requester-1", new Export("a", 7));
+		this.begun.acquire();
+		this.time.advanceWithoutWaiting(Duration.ofSeconds(1));
+		Map<String, Object> attempt = attempts().get(0);
+		assertThat(attempt).containsEntry("requester", "requester-1")
+			.containsEntry("key", "7")
+			.containsEntry("status", "running");
+		assertThat(attempt.get("stack")).asString().contains("Exports.export").doesNotContain("TaskExecution");
+		this.hub.dropMessage(Long.parseLong((String) attempt.get("id"))).join();
+		WAIT.untilAsserted(() -> assertThat(attempts()).extracting("status").containsExactly("cancelled"));
+		WAIT.untilAsserted(() -> {
+			this.time.advanceWithoutWaiting(Duration.ofSeconds(1));
+			assertThat(attempts()).extracting("status").containsExactly("abandoned");
+		});
+		this.gate.complete(null);
+		WAIT.until(() -> attempts().isEmpty());
+	}
+
+	private List<Map<String, Object>> attempts() {
+		HubDiagnostics diagnostics = HubDiagnostics.of(this.context.getBean(ProcessHubs.class), this.hub.hubId());
+		return JsonPath.read(diagnostics.tasks("").toCompletableFuture().join().toJson(), "$.tasks[*].attempts[*]");
 	}
 
 	@Test

@@ -56,10 +56,11 @@ final class HubCommands {
 	private static final String DROP_REMINDER = "drop-reminder";
 
 	private static final Set<String> WITH_ID = Set.of(MOVE, RESET, REPEAT_MESSAGE, DROP_MESSAGE, REPEAT_REMINDER,
-			DROP_REMINDER);
+			DROP_REMINDER, TaskRequestHandler.PAUSE, TaskRequestHandler.RESUME);
 
 	private static final Set<String> ACTIONS = Set.of(REBALANCE, RESET_QUORUM, MOVE, RESET, DRAIN, UNDRAIN,
-			REPEAT_MESSAGE, DROP_MESSAGE, RETRY_MESSAGES, REPEAT_REMINDER, DROP_REMINDER);
+			REPEAT_MESSAGE, DROP_MESSAGE, RETRY_MESSAGES, REPEAT_REMINDER, DROP_REMINDER, TaskRequestHandler.PAUSE,
+			TaskRequestHandler.RESUME);
 
 	private static final int ACCEPTED = 202;
 
@@ -160,12 +161,14 @@ final class HubCommands {
 		Assert.isTrue(deadline == null || DRAIN.equals(action) || !ACTIONS.contains(action),
 				"Only 'drain' takes a 'deadline'. Leave it out");
 		Assert.isTrue(!ACTIONS.contains(action) || id == null || WITH_ID.contains(action),
-				() -> "Only 'move', 'reset' and the actions on one message or reminder take an 'id'. Leave it out");
+				() -> "Only 'move', 'reset' and the actions on one message, reminder or task take an 'id'. Leave it out");
 		return switch (action) {
 			case REBALANCE -> await(runOnAllNodes(hub.hubId(), node, hub::rebalance));
 			case RESET_QUORUM -> await(runOnAllNodes(hub.hubId(), node, hub::resetQuorum));
 			case MOVE -> await(move(hub, id, node));
 			case RESET -> await(reset(hub, id, node));
+			case TaskRequestHandler.PAUSE, TaskRequestHandler.RESUME ->
+				new TaskRequestHandler(this.store).change(hub, action, id, node);
 			case DRAIN -> drain(hub, node, deadline);
 			case UNDRAIN -> await((node != null) ? hub.undrain(node) : hub.undrain());
 			case REPEAT_MESSAGE -> this.store.repeat(hub, messageId(id, node));
@@ -174,7 +177,7 @@ final class HubCommands {
 			case DROP_REMINDER -> this.store.changeReminder(reminderId(id, node), hub::dropReminder);
 			default -> EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
 					"The actions of a hub are 'rebalance', 'move', 'reset', 'drain', 'undrain', 'reset-quorum', "
-							+ "'repeat-dead-letters', 'drop-dead-letters', 'stop-bulk-operation', "
+							+ "'pause-task', 'resume-task', 'repeat-dead-letters', 'drop-dead-letters', 'stop-bulk-operation', "
 							+ "'repeat-reminder', 'drop-reminder', 'repeat-message', 'drop-message' and 'retry-messages'. To start a process, send a POST to 'processes/<id>'");
 		};
 	}

@@ -103,6 +103,7 @@ public class ProcessHubEndpointWebExtension {
 		return on(hub, (operations) -> switch (part) {
 			case "nodes" -> new WebEndpointResponse<>(new NodesDescriptor(NodeDescriptor.allOf(operations)));
 			case "state-problems" -> new WebEndpointResponse<>(StateProblemsDescriptor.of(operations));
+			case "tasks" -> new TaskRequestHandler(this.store).report(this.hubs, hub, (id != null) ? id : "");
 			case "diagnostics" -> this.store.diagnostics(this.hubs, hub);
 			case "requests" -> this.store.requests(this.hubs, hub, (id != null) ? id : "");
 			case "inspect" -> this.inspection.inspect(hub, Objects.toString(id, ""));
@@ -139,6 +140,8 @@ public class ProcessHubEndpointWebExtension {
 			case "requests" -> on(path[0], (hub) -> this.store.requests(this.hubs, path[0], processId(path, id)));
 			case "inspect" -> on(path[0], (hub) -> this.inspection.inspect(path[0], processId(path, id)));
 			case "journal" -> on(path[0], (hub) -> this.inspection.journal(path[0], processId(path, id), null, null));
+			case "tasks" -> on(path[0],
+					(hub) -> new TaskRequestHandler(this.store).report(this.hubs, path[0], processId(path, id)));
 			default -> onProcess(path, id, (hub, processId) -> new WebEndpointResponse<>(process(hub, processId)));
 		};
 	}
@@ -213,6 +216,8 @@ public class ProcessHubEndpointWebExtension {
 	private WebEndpointResponse<Object> onProcess(String[] path, @Nullable String id, ProcessRequest request) {
 		String part = (path.length > 1) ? path[1] : "";
 		return on((path.length > 0) ? path[0] : "", (hub) -> switch (part) {
+			case "tasks" -> EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
+					"There is no such operation on 'tasks'. Use 'pause-task', 'resume-task' or 'drop-message'");
 			case "processes" -> request.execute(hub, processId(path, id));
 			case "inspect", "journal", "messages", "requests", "stored" ->
 				EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
@@ -236,7 +241,7 @@ public class ProcessHubEndpointWebExtension {
 
 	private static WebEndpointResponse<Object> noSuchPart(String part) {
 		return EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
-				"A hub has 'nodes', 'processes', 'stored', 'messages', 'dead-letters', 'bulk-operation', 'failed-reminders', 'requests', 'inspect', 'journal', 'diagnostics' and 'state-problems', but no '%s'"
+				"A hub has 'nodes', 'processes', 'stored', 'messages', 'dead-letters', 'bulk-operation', 'failed-reminders', 'requests', 'inspect', 'journal', 'tasks', 'diagnostics' and 'state-problems', but no '%s'"
 					.formatted(part));
 	}
 

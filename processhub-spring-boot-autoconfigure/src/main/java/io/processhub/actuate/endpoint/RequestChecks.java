@@ -90,7 +90,7 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 			.valueOf(context.getArguments().get(all.containsKey("part") ? "part" : "action"))) {
 			case HubCommands.RETRY_MESSAGES -> RETRY_PARAMETERS;
 			case "diagnostics" -> Set.of();
-			case "inspect", "requests" -> Set.of("id");
+			case "inspect", "requests", "tasks" -> Set.of("id");
 			case "journal" -> Set.of("id", "cursor", "size");
 			case "failed-reminders" -> Set.of("cursor");
 			case "dead-letters" -> LETTER_PARAMETERS;

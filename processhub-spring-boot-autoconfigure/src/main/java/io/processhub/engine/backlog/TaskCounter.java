@@ -30,8 +30,6 @@ import io.processhub.time.HubScheduler;
  */
 final class TaskCounter {
 
-	private static final Duration MIN_STALL = Duration.ofMinutes(1);
-
 	private static final int MAX_COMPARED_QUEUES = 1000;
 
 	private final Set<MessageStatus> capped = EnumSet.noneOf(MessageStatus.class);
@@ -61,12 +59,9 @@ final class TaskCounter {
 	 */
 	TaskCounter(String name, @Nullable ProcessType queueType) {
 		TaskType task = (queueType != null) ? TaskType.of(queueType) : null;
-		// The shutdown timeout is the only declaration of how long a task may take
-		Duration declared = (queueType != null) ? queueType.shutdownTimeout() : null;
-		Duration longest = (declared != null && declared.compareTo(MIN_STALL) > 0) ? declared : MIN_STALL;
 		this.name = name;
 		this.concurrency = (task != null) ? task.concurrency() : 0;
-		this.threshold = (task != null) ? longest.plus(task.interval()) : null;
+		this.threshold = (task != null) ? task.expectedDuration(queueType).plus(task.interval()) : null;
 	}
 
 	/**

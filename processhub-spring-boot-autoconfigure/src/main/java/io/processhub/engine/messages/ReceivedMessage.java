@@ -87,6 +87,15 @@ public final class ReceivedMessage implements DurableMessage {
 		return id() + ((parsed != null && parsed.workflow() != null) ? " (" + parsed.header().describe() + ")" : "");
 	}
 
+	/**
+	 * Return the id of the process that has made this request, or {@code null} if this
+	 * message is not a request or is damaged.
+	 */
+	public @Nullable String requester() {
+		MessageDocument parsed = tryParse();
+		return (parsed != null && parsed.request()) ? parsed.header().requester() : null;
+	}
+
 	private DurableMessageSerializer serializer() {
 		return this.messages.table().serializer();
 	}

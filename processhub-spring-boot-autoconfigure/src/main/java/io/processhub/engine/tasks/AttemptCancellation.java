@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.diagnostics.ThreadStack;
 import io.processhub.engine.messages.AttemptTimeoutException;
 import io.processhub.engine.support.HubContext;
 import io.processhub.supervisor.definition.TaskType;
@@ -53,6 +54,8 @@ final class AttemptCancellation {
 
 	private boolean finished;
 
+	private volatile boolean abandoned;
+
 	/**
 	 * Create the cancellation of an attempt.
 	 * @param onAbandoned receives an exception with the stack of the attempt
@@ -65,6 +68,10 @@ final class AttemptCancellation {
 
 	boolean isCancelled() {
 		return this.cause != null;
+	}
+
+	boolean isAbandoned() {
+		return this.abandoned;
 	}
 
 	/**
@@ -108,8 +115,10 @@ final class AttemptCancellation {
 		this.cause = cause;
 		stopTimer();
 		this.threads.forEach(Thread::interrupt);
-		this.timer = this.context.later(GRACE_PERIOD,
-				() -> this.onAbandoned.accept(withStack(new CancellationException(cause.getMessage()))));
+		this.timer = this.context.later(GRACE_PERIOD, () -> {
+			this.abandoned = true;
+			this.onAbandoned.accept(withStack(new CancellationException(cause.getMessage())));
+		});
 		if (this.onCancel != null) {
 			this.onCancel.run();
 		}
@@ -147,6 +156,13 @@ final class AttemptCancellation {
 		this.finished = true;
 		stopTimer();
 		leave();
+	}
+
+	/**
+	 * Return the stack of the attempt, or {@code null} if the attempt occupies no thread.
+	 */
+	synchronized @Nullable ThreadStack stack() {
+		return this.threads.isEmpty() ? null : ThreadStack.of(this.threads.get(0), TaskExecution.class);
 	}
 
 	private void stopTimer() {

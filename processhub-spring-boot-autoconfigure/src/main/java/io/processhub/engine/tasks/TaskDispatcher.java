@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.diagnostics.RunningAttempts;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.messages.LostRuns;
 import io.processhub.engine.support.HubContext;
@@ -82,6 +83,29 @@ public final class TaskDispatcher {
 
 	public TaskPauses pauses() {
 		return this.pauses;
+	}
+
+	/**
+	 * Return the attempts that are running on this node.
+	 * @param name the current or a former name of a task, or an empty string for all
+	 * tasks
+	 * @param listed how many attempts of each task to describe
+	 */
+	public List<RunningAttempts> inspect(String name, int listed) {
+		return this.queuesByTask.values()
+			.stream()
+			.filter((queues) -> name.isEmpty() || queues.type.names().all().contains(name))
+			.map((queues) -> queues.runner.inspect(listed))
+			.toList();
+	}
+
+	/**
+	 * Return the current name for each current or former name of the tasks of this node.
+	 */
+	public Map<String, String> currentNames() {
+		Map<String, String> names = new HashMap<>();
+		this.queuesByTask.forEach((name, queues) -> names.put(name, queues.type.names().current()));
+		return names;
 	}
 
 	private @Nullable TaskQueues queuesOf(String processId) {

@@ -61,7 +61,7 @@ final class TaskExecution {
 
 	private volatile boolean interrupted;
 
-	private final AttemptCancellation cancellation;
+	final AttemptCancellation cancellation;
 
 	private final TaskTransaction transaction;
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
+import io.processhub.diagnostics.RunningAttempts;
 import io.processhub.engine.messages.ReceivedMessage;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.supervisor.TaskConnections;
@@ -48,9 +49,9 @@ final class TaskRunner {
 	private static final Duration POOL_DISCOVERY_TIMEOUT = Duration.ofSeconds(1);
 
 	/**
-	 * The attempts whose code has not ended, with the ids of their messages.
+	 * The attempts whose code has not ended, oldest first.
 	 */
-	private final Map<TaskExecution, Long> attempts = new LinkedHashMap<>();
+	private final Map<TaskExecution, AttemptProbe> attempts = new LinkedHashMap<>();
 
 	final TaskType type;
 
@@ -112,7 +113,8 @@ final class TaskRunner {
 	synchronized TaskExecution prepare(ReceivedMessage message) {
 		TaskConnections share = this.connections;
 		TaskExecution execution = new TaskExecution(this, message, (share != null) ? requestConnection(share) : null);
-		this.attempts.put(execution, message.id());
+		this.attempts.put(execution,
+				new AttemptProbe(message, this.environment.context().now(), execution.cancellation));
 		if (this.discoveringPool && this.attempts.size() == INITIAL_THREADS) {
 			this.environment.context().later(POOL_DISCOVERY_TIMEOUT, this::endPoolDiscovery);
 		}
@@ -144,10 +146,26 @@ final class TaskRunner {
 		}
 	}
 
+	RunningAttempts inspect(int listed) {
+		List<AttemptProbe> running;
+		synchronized (this) {
+			running = List.copyOf(this.attempts.values());
+		}
+		long now = this.environment.context().now();
+		Duration expected = this.type.expectedDuration(this.environment.context().types().get(this.type.typeName()));
+		return new RunningAttempts(this.type.name(), this.type.typeName(), running.size(),
+				(int) running.stream().filter((each) -> each.status(now, expected).isHung()).count(),
+				running.stream().limit(listed).map((each) -> each.describe(now, expected)).toList());
+	}
+
 	private void onDeleted(Set<Long> ids) {
 		List<TaskExecution> deleted;
 		synchronized (this) {
-			deleted = this.attempts.keySet().stream().filter((each) -> ids.contains(this.attempts.get(each))).toList();
+			deleted = this.attempts.entrySet()
+				.stream()
+				.filter((each) -> ids.contains(each.getValue().message().id()))
+				.map(Map.Entry::getKey)
+				.toList();
 		}
 		deleted.forEach(TaskExecution::onDeleted);
 	}

@@ -8,9 +8,12 @@ package io.processhub.supervisor.definition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +54,8 @@ public record TaskType(String name, Class<?> argumentType, HandlerMethod method,
 	public static final String PREFIX = "processhub.task:";
 
 	private static final Duration IDLE = Duration.ofMinutes(1);
+
+	private static final Duration MIN_EXPECTED_DURATION = Duration.ofMinutes(1);
 
 	private static final Pattern READABLE_KEY = Pattern.compile("[\\w.@-]{0,100}");
 
@@ -128,6 +133,16 @@ public record TaskType(String name, Class<?> argumentType, HandlerMethod method,
 	public ProcessType queueType(@Nullable Duration shutdownTimeout) {
 		return new ProcessType(typeName(), RestartPolicy.PERMANENT, shutdownTimeout, null, this, handlers())
 			.withOnDemand(new OnDemand(typeName() + ":*", IDLE.plus(this.interval)));
+	}
+
+	/**
+	 * Return how long a healthy attempt may take, as far as the timeouts of the task
+	 * declare it.
+	 */
+	public Duration expectedDuration(@Nullable ProcessType queueType) {
+		return Stream.of(this.timeout, (queueType != null) ? queueType.shutdownTimeout() : null)
+			.filter(Objects::nonNull)
+			.reduce(MIN_EXPECTED_DURATION, BinaryOperator.maxBy(Duration::compareTo));
 	}
 
 	/**

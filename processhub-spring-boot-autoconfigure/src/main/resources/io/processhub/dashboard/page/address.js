@@ -1,6 +1,7 @@
 // The fragment of the URL names the hub, the page and its parameters, so that every view can be shared
 
 import { byId, element } from "./elements.js";
+import { displayName, taskOf } from "./words.js";
 
 export const parameters = () => Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
 
@@ -17,4 +18,4 @@ export const remember = (values) => history.replaceState(null, "", address(param
 
 export const link = (page, values, ...content) => element("a", { href: address(page, values), "data-key": address(page, values) }, ...content);
 
-export const processLink = (id) => link("process", { id }, id);
+export const processLink = (id) => taskOf(id) ? link("tasks", { task: taskOf(id).name }, displayName(id)) : link("process", { id }, id);

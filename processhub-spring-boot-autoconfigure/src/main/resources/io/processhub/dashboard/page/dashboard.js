@@ -6,6 +6,7 @@ import { DeadLetters } from "./letters.js";
 import { Overview } from "./overview.js";
 import { Search } from "./search.js";
 import { durableMessages, failedReminders, storedProcesses } from "./store.js";
+import { TaskPage } from "./tasks.js";
 import { count, describe, processes, setClock, time } from "./words.js";
 
 const RETRY_MILLIS = 2000;
@@ -141,6 +142,7 @@ async function locate(process) {
 function register({ open: writable, states }) {
 	const hub = () => choice.value;
 	pages.set("overview", { open: () => overview.show(true), close: () => overview.show(false) });
+	pages.set("tasks", new TaskPage(hub, writable));
 	pages.set("cluster", {});
 	pages.set("process", { open: ({ id }) => open(id), close: () => details.close() });
 	pages.set("stored", storedProcesses(hub));

@@ -1,33 +1,23 @@
 // The first page: whether anything is wrong in the whole hub, and where
 
 import { act } from "./actions.js";
+import { link, processLink } from "./address.js";
+import { amount, duration, fill, heading, ownFrame, quiet, stackTrace, table } from "./cards.js";
 import { bars } from "./charts.js";
 import { byId, element, read } from "./elements.js";
-import { ago, count, period } from "./words.js";
+import { ago, count, period, taskOf } from "./words.js";
 
 const REFRESH_MILLIS = 2000;
 const SHOWN_METHODS = 10;
-const TASK_PREFIX = "processhub.task:";
-const LIBRARY_FRAME = /^(java|javax|jakarta|jdk|sun|com\.sun|kotlin|reactor|org\.(springframework|apache|hibernate)|io\.(netty|micrometer|processhub\.(client|engine|supervisor|work)))\./;
 const NODE_STATUS = { up: "up", unresponsive: "does not respond", suspected: "suspected" };
-const digits = new Intl.NumberFormat("en", { maximumSignificantDigits: 2 });
 
-const amount = (value) => value >= 100 ? count(Math.round(value)) : digits.format(value);
-const duration = (millis) => millis >= 1000 ? `${amount(millis / 1000)} s` : `${amount(millis)} ms`;
 const bytes = (value) => value >= 2 ** 20 ? `${amount(value / 2 ** 20)} MB` : `${amount(value / 1024)} KB`;
 const keyOf = ({ type, method }) => `${type} ${method}`;
-const quiet = (text) => element("span", { className: "quiet" }, text);
-const heading = (title, note) => element("h2", {}, title, note ? element("small", {}, note) : null);
 const breakable = (name) => name.split(/(?<=\.)/).flatMap((part) => [part, element("wbr", {})]);
-const subject = ({ type, method }) => [element("strong", {}, method && type === TASK_PREFIX + method ? "task" : type), method ? [" ", element("code", {}, breakable(method))] : []].flat();
+const subject = ({ type, method }) => taskOf(type) ? [element("strong", {}, processLink(type))]
+	: [element("strong", {}, type), method ? [" ", element("code", {}, breakable(method))] : []].flat();
 const figure = (text, chart) => element("span", { className: "figure" }, element("span", {}, text), chart);
 const gauge = (value, max, text) => [element("meter", { max, high: 0.8 * max, low: 0.4 * max, optimum: 0, value }), text];
-
-function table(headings, rows) {
-	return element("table", {}, element("thead", {}, element("tr", {}, headings.map((text) => element("th", { scope: "col" }, text)))),
-			element("tbody", {}, rows.map(({ cells, className = "" }) => element("tr", { className },
-					cells.map((cell, index) => element("td", { "data-heading": headings[index] }, cell))))));
-}
 
 export class Overview {
 
@@ -78,7 +68,7 @@ export class Overview {
 				problems.length > 0 ? `${problems.length} ${problems.length === 1 ? "problem" : "problems"}` : `No problems on ${scope}, at ${amount(rate)} messages per second`,
 				problems);
 		fill("methods", methods.length > 0 && this.#methods(methods, severities, intervalSeconds));
-		fill("tasks", tasks.length > 0 && taskBacklogs(tasks, methods, intervalSeconds));
+		fill("task-summary", tasks.length > 0 && taskBacklogs(tasks, methods, intervalSeconds));
 		fill("handlers", handlers.length > 0 && this.#handlers(handlers, severities));
 		fill("mailboxes", mailboxes.length > 0 && this.#mailboxes(mailboxes));
 		fill("load", load(nodes));
@@ -123,15 +113,13 @@ export class Overview {
 		return [heading("Slowest running handlers"), handlers.map((handler, index) => {
 			const key = `${keyOf(handler)} ${handler.node}`;
 			const open = this.#opened.get(key) ?? (index === 0 && severities.has(keyOf(handler)));
-			const own = handler.stack.find((frame) => !LIBRARY_FRAME.test(frame) && !frame.startsWith("..."));
 			return element("details", { open },
 					element("summary", { "data-key": key, onclick: ({ currentTarget }) => this.#opened.set(key, !currentTarget.parentElement.open) },
 							element("b", {}, duration(handler.millis)), " ", subject(handler), " ",
 							quiet(`on ${handler.node}${handler.count > 1 ? `, with ${count(handler.count - 1)} more` : ""}`)),
 					element("p", {}, this.#process(handler.process), " ",
 							quiet(handler.thread ? `on thread ${handler.thread}` : "waits for the future that it has returned")),
-					own ? element("p", { className: "where" }, "In ", element("code", {}, own)) : null,
-					element("ol", { className: "stack" }, handler.stack.map((frame) => element("li", { className: LIBRARY_FRAME.test(frame) ? "quiet" : "own" }, frame))));
+					ownFrame(handler.stack), stackTrace(handler.stack));
 		})].flat();
 	}
 
@@ -149,7 +137,7 @@ export class Overview {
 				element("b", {}, count(messages[status])), ` ${status}`));
 		const row = (group) => ({ cells: [group.status, element("code", {}, group.message), count(group.count),
 			[element("code", {}, group.exception), element("p", { className: "example quiet" }, group.oldest.error?.slice(group.exception.length).replace(/^:? /, "") ?? "")],
-			[group.oldest.process, " ", quiet(ago(Date.parse(group.oldest.sentAt)))], this.#retry(group)] });
+			[processLink(group.oldest.process), " ", quiet(ago(Date.parse(group.oldest.sentAt)))], this.#retry(group)] });
 		return [heading("Durable messages", messages.complete ? null : "Not all have been counted"), element("ul", { className: "counts" }, counts),
 			messages.groups.length > 0 ? table(["Status", "Message", "Count", "Error", "Oldest", ""], messages.groups.map(row)) : null];
 	}
@@ -169,8 +157,8 @@ function taskBacklogs(tasks, methods, seconds) {
 	const row = (task) => {
 		const size = (status) => task.capped.includes(status) ? `${count(task[status])}+` : (task[status] > 0 ? count(task[status]) : quiet("0"));
 		const handled = methods.find(({ type }) => type === task.type)?.history.handled;
-		return { className: task.dead > 0 ? "critical" : (task.stalled ? "warning" : ""), cells: [
-			[element("strong", {}, task.name), task.stalled ? " (stalled)" : null, task.paused ? " (paused)" : null],
+		return { className: task.dead > 0 ? "critical" : (task.stalled || task.hung > 0 ? "warning" : ""), cells: [
+			[element("strong", {}, link("tasks", { task: task.name }, task.name)), task.stalled ? " (stalled)" : null, task.paused ? " (paused)" : null],
 			...["waiting", "delayed", "retrying", "dead"].map(size), task.waiting > 0 ? period(task.oldestAgeMillis) : "–",
 			figure(amount(task.attemptsPerSecond), handled ? bars(handled, "rate", (most) => `${amount(most / seconds)} per second`) : null)] };
 	};
@@ -187,19 +175,4 @@ function load(nodes) {
 			count(node.waitingMessages), gauge(node.memoryUsed, node.memoryLimit, `${bytes(node.memoryUsed)} of ${bytes(node.memoryLimit)}`),
 			duration(node.storeLagMillis)] };
 	return [heading("Nodes"), table(["Node", "Status", "Busy threads", "Waiting messages", "Memory for messages", "Database lag"], nodes.map(row))];
-}
-
-/** Replaces the content of a card, unless the user is selecting its text, and keeps focus and scroll positions. */
-function fill(id, content) {
-	const card = byId(id);
-	const selection = getSelection();
-	if (!selection.isCollapsed && card.contains(selection.anchorNode)) {
-		return;
-	}
-	const focused = card.contains(document.activeElement) && document.activeElement.dataset.key;
-	const scrolled = [...card.querySelectorAll(".stack")].map(({ scrollTop }) => scrollTop);
-	card.hidden = !content;
-	card.replaceChildren(...(content || []).filter((child) => child !== null));
-	card.querySelectorAll(".stack").forEach((stack, index) => { stack.scrollTop = scrolled[index] ?? 0; });
-	[...card.querySelectorAll("[data-key]")].find(({ dataset }) => dataset.key === focused)?.focus({ preventScroll: true });
 }

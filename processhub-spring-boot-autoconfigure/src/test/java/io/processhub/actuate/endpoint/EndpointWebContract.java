@@ -46,6 +46,7 @@ import io.processhub.SendOptions;
 import io.processhub.StartOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.HubTask;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.HandoverAware;
@@ -102,8 +103,8 @@ abstract class EndpointWebContract {
 		second.kill();
 		String described = get("/processhub/orders", 200);
 		assertThat(JsonPath.<List<String>>read(described, "$.nodes[*].name")).containsExactly("node-1");
-		assertThat(JsonPath.<List<String>>read(described, "$.types")).containsExactly("counter", "plain", "text",
-				"wallet");
+		assertThat(JsonPath.<List<String>>read(described, "$.types")).containsExactly("counter", "plain",
+				"processhub.task:mail", "text", "wallet");
 		assertThat(JsonPath.<String>read(described, "$.strategies.distribution")).isEqualTo("consistent-hashing");
 		assertThat(JsonPath.<List<String>>read(described, "$.events[*].kind")).contains("NODE_LOST", "TAKEN_OVER",
 				"REBALANCED", "NODE_JOINED");
@@ -192,7 +193,7 @@ abstract class EndpointWebContract {
 			.isEqualTo("There is no hub 'none' in this application. Its hubs are [orders, guarded]");
 		assertThat(reason(get("/processhub/none/nodes", 404))).startsWith("There is no hub 'none'");
 		assertThat(reason(get("/processhub/orders/nothing", 404))).isEqualTo(
-				"A hub has 'nodes', 'processes', 'stored', 'messages', 'dead-letters', 'bulk-operation', 'failed-reminders', 'requests', 'inspect', 'journal', 'diagnostics' and 'state-problems', but no 'nothing'");
+				"A hub has 'nodes', 'processes', 'stored', 'messages', 'dead-letters', 'bulk-operation', 'failed-reminders', 'requests', 'inspect', 'journal', 'tasks', 'diagnostics' and 'state-problems', but no 'nothing'");
 		assertThat(reason(get(PROCESSES + "/nobody", 404))).isEqualTo("There is no process 'nobody' in hub 'orders'");
 		assertThat(reason(exchange("DELETE", PROCESSES + "/nobody", null, 404))).contains("'nobody'");
 		assertThat(reason(exchange("POST", "/processhub/orders/nothing", null, 404))).contains("'rebalance'");
@@ -239,6 +240,20 @@ abstract class EndpointWebContract {
 		assertThat(reason(post("/processhub/orders/reset", "{\"id\": \"x\"}", 404))).contains("x");
 		assertThat(reason(post("/processhub/orders/reset", "{\"id\": \"a\", \"node\": \"node-2\"}", 400)))
 			.contains("'id'");
+	}
+
+	@Test
+	void taskIsPausedCancelledAndResumed() {
+		post("/processhub/orders/pause-task", "{\"id\": \"mail\"}", 204);
+		this.hub.submit("secret").join();
+		String tasks = get("/processhub/orders/tasks/mail", 200);
+		assertThat(tasks).contains("\"paused\":true").doesNotContain("secret");
+		String id = JsonPath.read(tasks, "$.tasks[0].queued[0].id");
+		post("/processhub/orders/drop-message", "{\"id\": \"" + id + "\"}", 204);
+		post("/processhub/orders/resume-task", "{\"id\": \"mail\"}", 204);
+		assertThat(get("/processhub/orders/tasks", 200)).contains("\"paused\":false");
+		assertThat(reason(post("/processhub/orders/pause-task", "{\"id\": \"fax\"}", 400))).contains("[mail]");
+		assertThat(reason(post("/processhub/orders/pause-task", "{}", 400))).contains("the name of the task");
 	}
 
 	private List<Boolean> takesProcesses() {
@@ -572,7 +587,7 @@ abstract class EndpointWebContract {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	@Import({ Counter.class, Plain.class, Text.class, Guard.class, Wallet.class })
+	@Import({ Counter.class, Plain.class, Text.class, Guard.class, Mailer.class, Wallet.class })
 	static class Application {
 
 		@Bean
@@ -607,6 +622,14 @@ abstract class EndpointWebContract {
 		@OnMessage
 		void debitLater(Integer amount, ProcessContext context) {
 			context.remind("debit", Duration.ZERO, "-" + amount);
+		}
+
+	}
+
+	static class Mailer {
+
+		@HubTask(name = "mail")
+		void send(String text) {
 		}
 
 	}

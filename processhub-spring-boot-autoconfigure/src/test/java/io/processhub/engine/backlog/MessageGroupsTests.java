@@ -140,7 +140,7 @@ class MessageGroupsTests {
 		this.time.advance(Duration.ofSeconds(61));
 		add(QUEUE, 1);
 		endAttempt();
-		assertThat(problems()).containsExactly("The queue '" + QUEUE + "' has not advanced for at least 60 s.");
+		assertThat(problems()).containsExactly("The queue of the key 'acme' has not advanced for at least 60 s.");
 		this.waiting.get(QUEUE).remove(1);
 		assertThat(problems()).as("after the second task has overtaken the first").isEmpty();
 	}

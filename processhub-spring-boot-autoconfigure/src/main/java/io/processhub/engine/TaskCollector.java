@@ -1,0 +1,80 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageStatus;
+import io.processhub.diagnostics.TaskOverview;
+import io.processhub.diagnostics.TaskOverview.Queued;
+import io.processhub.diagnostics.TaskOverview.Stored;
+import io.processhub.engine.messages.MessageTable;
+import io.processhub.engine.support.TimeLimit;
+import io.processhub.store.MessageStore;
+import io.processhub.supervisor.definition.TaskType;
+
+/**
+ * Collects a {@link TaskOverview} from the nodes and the store. The cost does not depend
+ * on the number of queues.
+ */
+record TaskCollector(HubParts hub) {
+
+	private static final Duration TIMEOUT = Duration.ofMillis(750);
+
+	/**
+	 * The number of due tasks, and of delayed tasks, that are read for the selected task.
+	 */
+	private static final int MAX_QUEUED = 25;
+
+	CompletionStage<TaskOverview> collect(String name) {
+		DurableMessages durable = this.hub.durable;
+		Map<String, String> names = (durable != null) ? durable.tasks().currentNames() : Map.of();
+		String selected = names.getOrDefault(name, name);
+		CompletionStage<Optional<Stored>> stored = (durable != null) ? read(durable.table(), names, selected)
+				: CompletableFuture.completedStage(Optional.empty());
+		return this.hub.collector.reportOfTasks(selected, TIMEOUT)
+			.thenCombine(stored, (report, read) -> new TaskOverview(selected, report, names, read.orElse(null)));
+	}
+
+	private CompletionStage<Optional<Stored>> read(MessageTable table, Map<String, String> names, String selected) {
+		List<String> listed = selected.isEmpty() ? List.of() : Stream
+			.concat(Stream.of(selected), names.keySet().stream().filter((name) -> selected.equals(names.get(name))))
+			.distinct()
+			.toList();
+		CompletionStage<Optional<Stored>> read = table.queryForCaller((store, hub) -> {
+			List<Queued> queued = new ArrayList<>();
+			for (MessageStatus status : List.of(MessageStatus.WAITING, MessageStatus.DELAYED)) {
+				listed.forEach((name) -> queued.addAll(readFirst(store, hub, name, status)));
+			}
+			return Optional.of(new Stored(
+					names.isEmpty() ? Set.of() : table.workflows().findPausedTasks(hub, names.keySet()), queued));
+		});
+		return TimeLimit.withTimeout(this.hub.context, read.exceptionally((failure) -> Optional.empty()), TIMEOUT,
+				Optional::empty);
+	}
+
+	private static List<Queued> readFirst(MessageStore store, String hub, String name, MessageStatus status) {
+		String firstQueue = TaskType.PREFIX + name + ":";
+		List<MessageInfo> messages = new ArrayList<>(store.listOf(hub, status, firstQueue, 0, MAX_QUEUED));
+		if (messages.size() < MAX_QUEUED) {
+			messages.addAll(store.listAfter(hub, status, firstQueue, MAX_QUEUED - messages.size()));
+		}
+		return messages.stream()
+			.filter((message) -> message.processId().startsWith(firstQueue))
+			.map((message) -> new Queued(TaskType.keyOf(message.processId()), message))
+			.toList();
+	}
+
+}
