@@ -260,3 +260,25 @@ groups:
           description: >-
             The dashboard groups these messages by error. Fix the cause, and then retry the group or start the missing
             process. See docs/operate/runbook.md#a-durable-message-is-not-handled.
+
+      - alert: ProcessHubTaskHangs
+        expr: processhub_task_hung > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} attempts of the task {{ $labels.task }} are hung on {{ $labels.instance }}"
+          description: >-
+            The dashboard shows the stack trace and the requester of each attempt. See
+            docs/operate/dashboard.md#running-attempts.
+
+      - alert: ProcessHubTaskWaitsTooLong
+        expr: max by (job, hub, task) (processhub_task_oldest_seconds) > 900
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A task {{ $labels.task }} of hub {{ $labels.hub }} has been due for {{ $value | humanizeDuration }}
+          description: >-
+            The task is paused, its attempts are hung, or its concurrency or rate is too low for the load. See
+            docs/operate/dashboard.md#tasks.

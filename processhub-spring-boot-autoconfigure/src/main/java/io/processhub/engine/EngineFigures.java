@@ -7,7 +7,9 @@ package io.processhub.engine;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,6 +19,7 @@ import io.processhub.diagnostics.ProcessLoad;
 import io.processhub.engine.view.Cluster;
 import io.processhub.hook.HookKey;
 import io.processhub.observation.HubFigures;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.definition.TypeNames;
 
 /**
@@ -24,7 +27,7 @@ import io.processhub.supervisor.definition.TypeNames;
  */
 record EngineFigures(HubParts hub) implements HubFigures {
 
-	private static final Duration MAX_BACKLOG_AGE = Duration.ofSeconds(30);
+	static final Duration MAX_BACKLOG_AGE = Duration.ofSeconds(30);
 
 	@Override
 	public int nodes() {
@@ -92,6 +95,20 @@ record EngineFigures(HubParts hub) implements HubFigures {
 		durable.groups().count(MAX_BACKLOG_AGE);
 		return Stream.of(Backlog.Status.values())
 			.collect(Collectors.toMap(Backlog.Status::label, durable.groups().last()::count));
+	}
+
+	@Override
+	public List<TaskFigures> tasks() {
+		DurableMessages durable = this.hub.durable;
+		return (durable == null) ? List.of()
+				: this.hub.context.types()
+					.values()
+					.stream()
+					.map(TaskType::of)
+					.filter(Objects::nonNull)
+					.filter((task) -> !task.isAlias())
+					.<TaskFigures>map((task) -> new EngineTaskFigures(this.hub, durable, task))
+					.toList();
 	}
 
 	@Override

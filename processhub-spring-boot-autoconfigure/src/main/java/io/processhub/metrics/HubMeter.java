@@ -11,11 +11,11 @@ import io.micrometer.core.instrument.docs.MeterDocumentation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of a hub. Each node reports its own values.
+ * The meters of a hub, except for those of its tasks. Each node reports its own values.
  *
  * @since 0.1.0
  */
-public enum HubMeter implements MeterDocumentation {
+public enum HubMeter implements MeterDocumentation, DescribedMeter {
 
 	/**
 	 * The process instances on this node.
@@ -326,6 +326,7 @@ public enum HubMeter implements MeterDocumentation {
 	/**
 	 * Return the description of the meter.
 	 */
+	@Override
 	public String description() {
 		return this.description;
 	}

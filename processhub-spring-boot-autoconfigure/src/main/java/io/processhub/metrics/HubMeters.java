@@ -90,6 +90,7 @@ final class HubMeters implements HubMonitor {
 		this.retriedMessages = this.meters.counter(HubMeter.DURABLE_MESSAGES, "retried");
 		this.failedMessages = this.meters.counter(HubMeter.DURABLE_MESSAGES, "failed");
 		read(figures);
+		figures.tasks().forEach((task) -> TaskMeter.registerAll(this.meters, task));
 		ProcessCensus census = new ProcessCensus(figures, registry.config().clock());
 		for (ProcessState state : ProcessState.values()) {
 			this.meters.gauge(HubMeter.REGISTRY_PROCESSES, () -> census.processes(state), HubTag.value(state));

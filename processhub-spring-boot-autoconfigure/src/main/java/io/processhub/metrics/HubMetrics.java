@@ -22,7 +22,7 @@ import io.processhub.observation.MethodFigures;
 import io.processhub.observation.ProcessMonitor;
 
 /**
- * Records hub metrics with Micrometer. The meters of a hub, which are listed in
+ * Records hub metrics with Micrometer. The meters of a hub, most of which are listed in
  * {@link HubMeter}, are registered while the hub is running on this node.
  *
  * @since 0.1.0

@@ -63,7 +63,7 @@ final class RegisteredMeters {
 			.register(this.registry));
 	}
 
-	void gauge(HubMeter meter, Supplier<Number> reading, String... values) {
+	void gauge(DescribedMeter meter, Supplier<Number> reading, String... values) {
 		track(Gauge.builder(meter.getName(), reading)
 			.description(meter.description())
 			.baseUnit(meter.getBaseUnit())
@@ -91,7 +91,7 @@ final class RegisteredMeters {
 		return source;
 	}
 
-	private List<Tag> tags(HubMeter meter, String... values) {
+	private List<Tag> tags(DescribedMeter meter, String... values) {
 		KeyName[] names = meter.getKeyNames();
 		Assert.state(names.length == values.length + 1, () -> "Meter " + meter + " has other tags");
 		List<Tag> tags = new ArrayList<>(names.length);

@@ -6,6 +6,7 @@
 package io.processhub.observation;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 import io.processhub.ProcessRole;
@@ -116,6 +117,14 @@ public interface HubFigures {
 	}
 
 	/**
+	 * Return the live statistics of the {@code @HubTask} methods of this node.
+	 * @return the statistics of each task
+	 */
+	default List<TaskFigures> tasks() {
+		return List.of();
+	}
+
+	/**
 	 * Return how often a hook handler has failed, timed out or been skipped.
 	 * @return the count since the hub was created
 	 */
@@ -158,6 +167,45 @@ public interface HubFigures {
 		 */
 		default void load(String type, int busyThreads, int deepestMailbox, Duration longestHandler) {
 		}
+
+	}
+
+	/**
+	 * Live statistics of one task. The backlog is counted like the
+	 * {@link HubFigures#durableBacklog()}, but by the oldest node that has the task.
+	 */
+	interface TaskFigures {
+
+		/**
+		 * Return the name of the task.
+		 * @return the current name, whose figures include those of former names
+		 */
+		String name();
+
+		/**
+		 * Return the number of attempts that are running on this node.
+		 * @return the number of attempts, including the hung ones
+		 */
+		int running();
+
+		/**
+		 * Return the number of attempts on this node that have been abandoned, or have
+		 * run for more than a minute and for longer than the timeouts of the task.
+		 * @return the number of attempts
+		 */
+		int hung();
+
+		/**
+		 * Return the number of tasks that are due or running in the whole hub.
+		 * @return the last count, or 0 if another node counts the tasks
+		 */
+		long waiting();
+
+		/**
+		 * Return how long the oldest of the {@link #waiting()} tasks has been due.
+		 * @return the time at the last count, or zero if another node counts the tasks
+		 */
+		Duration longestWait();
 
 	}
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.micrometer.common.docs.KeyName;
 import io.micrometer.core.instrument.Meter;
@@ -42,12 +43,16 @@ class MeterReferenceTests {
 		assertThat(PAGE).content().isEqualTo(updated);
 	}
 
-	private static String table() {
-		return "| meter | for Prometheus | kind | tags | |\n|---|---|---|---|---|\n"
-				+ Arrays.stream(HubMeter.values()).map(MeterReferenceTests::row).collect(Collectors.joining());
+	static Stream<DescribedMeter> allMeters() {
+		return Stream.concat(Stream.of(HubMeter.values()), Stream.of(TaskMeter.values()));
 	}
 
-	private static String row(HubMeter meter) {
+	private static String table() {
+		return "| meter | for Prometheus | kind | tags | |\n|---|---|---|---|---|\n"
+				+ allMeters().map(MeterReferenceTests::row).collect(Collectors.joining());
+	}
+
+	private static String row(DescribedMeter meter) {
 		String prometheus = new PrometheusNamingConvention().name(meter.getName(), meter.getType(),
 				meter.getBaseUnit());
 		String suffix = (meter.getType() == Meter.Type.COUNTER) ? "_total" : "";

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +37,17 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.HubTask;
 import io.processhub.annotation.OnMessage;
 import io.processhub.autoconfigure.LoopbackCluster;
 import io.processhub.autoconfigure.metrics.ProcessHubMetricsAutoConfiguration;
+import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.core.ProcessHubs;
 import io.processhub.process.HandoverAware;
+import io.processhub.store.MessagePolicy;
+import io.processhub.store.ProcessStore;
+import io.processhub.store.StoreCodec;
+import io.processhub.test.InMemoryProcessStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,6 +58,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ScrapeTests {
 
 	private static final Path DOCS = Path.of("..", "docs");
+
+	private static final ProcessStore STORE = new InMemoryProcessStore();
 
 	private static final int COUNT = 40;
 
@@ -85,7 +92,7 @@ class ScrapeTests {
 
 	private static ConfigurableApplicationContext start(LoopbackCluster cluster, int index) {
 		return cluster.start(index, PROPERTIES, Registry.class, ProcessHubMetricsAutoConfiguration.class,
-				Counter.class);
+				ProcessStoreAutoConfiguration.class, Counter.class, Mailer.class);
 	}
 
 	private static void await(Callable<Boolean> condition) {
@@ -139,10 +146,12 @@ class ScrapeTests {
 
 	@Test
 	void everyMeterIsThere() {
-		Set<String> documented = Arrays.stream(HubMeter.values()).map(HubMeter::getName).collect(Collectors.toSet());
+		Set<String> documented = MeterReferenceTests.allMeters()
+			.map(DescribedMeter::getName)
+			.collect(Collectors.toSet());
 		assertThat(registry().getMeters()).extracting((meter) -> meter.getId().getName()).hasSameElementsAs(documented);
 		assertThat(registry().getMeters()).allSatisfy((meter) -> {
-			HubMeter documentation = Arrays.stream(HubMeter.values())
+			DescribedMeter documentation = MeterReferenceTests.allMeters()
 				.filter((each) -> each.getName().equals(meter.getId().getName()))
 				.findFirst()
 				.orElseThrow();
@@ -172,7 +181,7 @@ class ScrapeTests {
 		assertThat(expressions).hasSizeGreaterThan(HubMeter.values().length)
 			.allSatisfy((expression) -> assertThat(scrape.missing(expression)).isEmpty());
 		assertThat(String.join(" ", expressions))
-			.contains(Arrays.stream(HubMeter.values()).map((meter) -> meter.getName().replace('.', '_')).toList());
+			.contains(MeterReferenceTests.allMeters().map((meter) -> meter.getName().replace('.', '_')).toList());
 	}
 
 	@Test
@@ -206,8 +215,27 @@ class ScrapeTests {
 	static class Registry {
 
 		@Bean
+		MessagePolicy messagePolicy(StoreCodec codec) {
+			Duration second = Duration.ofSeconds(1);
+			return new MessagePolicy(codec, 1, second, 1, second, second);
+		}
+
+		@Bean
+		ProcessStore store() {
+			return STORE;
+		}
+
+		@Bean
 		PrometheusMeterRegistry registry() {
 			return new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+		}
+
+	}
+
+	static class Mailer {
+
+		@HubTask(name = "mail")
+		void send(String text) {
 		}
 
 	}

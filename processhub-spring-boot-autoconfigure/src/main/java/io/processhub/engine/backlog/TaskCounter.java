@@ -36,6 +36,8 @@ final class TaskCounter {
 
 	private final Map<String, Head> heads = new TreeMap<>();
 
+	private final DueTimes dueTimes = new DueTimes();
+
 	private final String name;
 
 	private final int concurrency;
@@ -84,6 +86,7 @@ final class TaskCounter {
 
 	private void addDue(MessageInfo task) {
 		this.waiting++;
+		this.dueTimes.add(task);
 		this.oldestSentAt = Math.min(this.oldestSentAt, task.sentAt().toEpochMilli());
 		Head head = (this.heads.size() < MAX_COMPARED_QUEUES)
 				? this.heads.computeIfAbsent(task.processId(), (id) -> new Head()) : this.heads.get(task.processId());
@@ -103,8 +106,10 @@ final class TaskCounter {
 		}
 		Duration age = (this.waiting > 0) ? Duration.ofMillis(Math.max(0, clock.sharedTimeMillis() - this.oldestSentAt))
 				: null;
+		Duration longestWait = this.dueTimes.finish((previous != null) ? previous.dueTimes : null,
+				!this.capped.contains(MessageStatus.WAITING), clock.sharedTimeMillis());
 		return new TaskBacklog(this.name, TaskType.PREFIX + this.name, this.waiting, this.delayed, this.retrying,
-				this.dead, Set.copyOf(this.capped), age,
+				this.dead, Set.copyOf(this.capped), age, longestWait,
 				(this.threshold != null && !paused) ? compare(previous, this.threshold, clock.nanoTime()) : null,
 				paused);
 	}
