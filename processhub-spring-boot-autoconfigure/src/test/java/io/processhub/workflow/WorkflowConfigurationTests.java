@@ -140,7 +140,7 @@ class WorkflowConfigurationTests {
 			hub.submit(new Job("a"), later).join();
 		});
 		application.run((context) -> await().untilAsserted(() -> assertThat(output)
-			.contains("such as Clerk.Read for 'plain-1'", "no @HubTask with the name 'Jobs.Job'")
+			.contains("such as Clerk.Read for process 'plain-1'", "no @HubTask with the name 'Jobs.Job'")
 			.doesNotContain("such as Clerk.Work")));
 	}
 

@@ -97,8 +97,8 @@ public final class UnhandledMessageCheck {
 
 	private void warn(MessageInfo message, String reason) {
 		logger.warn(
-				"Hub '%s' has durable messages that this node cannot handle, such as %s for '%s': %s. Restore the handler, or drop the messages"
-					.formatted(this.context.hubId(), message.name(), message.processId(), reason));
+				"Hub '%s' has durable messages that this node cannot handle, such as %s for %s: %s. Restore the handler, or drop the messages"
+					.formatted(this.context.hubId(), message.name(), TaskType.describe(message.processId()), reason));
 	}
 
 }

@@ -38,6 +38,7 @@ import io.processhub.supervisor.CallingProcesses;
 import io.processhub.supervisor.DurableDelivery.Content;
 import io.processhub.supervisor.HeldWrite;
 import io.processhub.supervisor.StoredSender;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.time.HubScheduler;
 import io.processhub.work.Worker;
@@ -141,8 +142,9 @@ public final class DurableSender {
 		}
 		catch (RuntimeException ex) {
 			throw new MessageSerializationException(this.calls.hubId(), id,
-					"The durable message %s to process '%s' of hub '%s' cannot be stored as JSON: %s".formatted(
-							MessageNames.of(content.message()), id, this.calls.hubId(), ErrorText.message(ex)),
+					"The durable message %s to %s of hub '%s' cannot be stored as JSON: %s".formatted(
+							MessageNames.of(content.message()), TaskType.describe(id), this.calls.hubId(),
+							ErrorText.message(ex)),
 					ex);
 		}
 	}
@@ -258,8 +260,8 @@ public final class DurableSender {
 			commit.unwatch();
 			if (failure != null || !done) {
 				throw new ProcessUnavailableException(this.calls.hubId(), message.processId(),
-						"The durable message %s to process '%s' of hub '%s' %s".formatted(message.name(),
-								message.processId(), this.calls.hubId(),
+						"The durable message %s to %s of hub '%s' %s".formatted(message.name(),
+								TaskType.describe(message.processId()), this.calls.hubId(),
 								(failure != null)
 										? "may or may not have been stored. Only one with a key is safe to send again"
 										: otherwise),

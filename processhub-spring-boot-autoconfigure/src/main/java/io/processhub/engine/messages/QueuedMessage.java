@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.store.NewMessage;
 import io.processhub.store.UncertainCommitException;
+import io.processhub.supervisor.definition.TaskType;
 
 /**
  * A message or a cancellation that the {@link MessageWriter} has not committed yet.
@@ -83,7 +84,8 @@ public final class QueuedMessage {
 
 	String describe() {
 		return (this.kind == Kind.CANCELLATION) ? "the cancellation of a message by process '%s'".formatted(this.sender)
-				: "the durable message %s to process '%s'".formatted(this.message.name(), this.message.processId());
+				: "the durable message %s to %s".formatted(this.message.name(),
+						TaskType.describe(this.message.processId()));
 	}
 
 	/**

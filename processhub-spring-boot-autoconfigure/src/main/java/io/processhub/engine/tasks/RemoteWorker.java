@@ -20,6 +20,7 @@ import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
 import io.processhub.store.StoredMessage;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.Backoff;
 
 /**
@@ -208,8 +209,8 @@ final class RemoteWorker {
 	private void onFailure(GrantRequest request, Throwable failure) {
 		this.interruptWanted |= request.interrupt();
 		if (++this.failures == FAILURES_BEFORE_WARNING && mayHaveAttempts()) {
-			logger.warn("The task queue '%s' is waiting for a node to report its running tasks: %s"
-				.formatted(this.queue.id(), ErrorText.message(FailureCode.unwrap(failure))));
+			logger.warn("The queue of %s is waiting for a node to report its running tasks: %s"
+				.formatted(TaskType.describe(this.queue.id()), ErrorText.message(FailureCode.unwrap(failure))));
 		}
 	}
 

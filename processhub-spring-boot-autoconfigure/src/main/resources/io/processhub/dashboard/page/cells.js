@@ -1,5 +1,7 @@
 // The processes of a node as cells on a canvas: ten thousand of them are drawn in a few milliseconds
 
+import { displayName } from "./words.js";
+
 const GLOW_MILLIS = 8000;
 const LABEL_WIDTH = 104;
 const LABEL_HEIGHT = 26;
@@ -184,7 +186,7 @@ export class Cells {
 		context.fillStyle = colour;
 		context.textBaseline = "middle";
 		const room = Math.floor((this.#grid.width - 34) / context.measureText("m").width);
-		this.names.slice(0, this.letters.length).forEach((name, i) => {
+		this.names.slice(0, this.letters.length).map(displayName).forEach((name, i) => {
 			const [x, y, , height] = this.box(i);
 			const note = notes[this.letters[i]];
 			const full = note ? `${name} · ${note}` : name;

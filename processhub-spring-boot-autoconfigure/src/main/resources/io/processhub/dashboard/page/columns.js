@@ -3,7 +3,7 @@
 import { drainButton } from "./actions.js";
 import { Cells, expand, fit } from "./cells.js";
 import { ask, byId, element } from "./elements.js";
-import { age, ago, count, processes } from "./words.js";
+import { age, ago, count, displayName, processes } from "./words.js";
 
 const GONE_MILLIS = 60_000;
 const NAMES = 500;
@@ -194,7 +194,7 @@ export class Columns {
 		if (name !== undefined && index === cells.cursor) {
 			const [x, y, , height] = cells.box(index);
 			const { left, top } = column.canvas.getBoundingClientRect();
-			tip.replaceChildren(element("b", {}, name), ` ${states[cells.letters[index]] ?? states[cells.letters[index].toLowerCase()]}`);
+			tip.replaceChildren(element("b", {}, displayName(name)), ` ${states[cells.letters[index]] ?? states[cells.letters[index].toLowerCase()]}`);
 			tip.hidden = false;
 			tip.style.left = `${Math.max(8, Math.min(left + x, innerWidth - tip.offsetWidth - 8))}px`;
 			tip.style.top = `${top + y + height + 6}px`;
