@@ -186,6 +186,24 @@ public @interface HubProcess {
 	String expireAfter() default "";
 
 	/**
+	 * How long the {@linkplain io.processhub.StoreOperations#journal(String) journal} of
+	 * a process keeps its entries, as a simple ({@code 30d}) or ISO-8601 duration that
+	 * may contain property placeholders. The journal lists the messages that the process
+	 * has handled and the requests that it has made, and is committed with the state.
+	 * Requires {@code durable = STORE}. By default, no journal is kept.
+	 * @return the retention of entries
+	 */
+	String journal() default "";
+
+	/**
+	 * Whether the {@link #journal()} also records arguments, messages, replies to
+	 * requests, results and the messages of exceptions, all of which may contain personal
+	 * data.
+	 * @return whether contents are recorded
+	 */
+	boolean journalContents() default false;
+
+	/**
 	 * Determines what happens to the state of a process of this type when its node is
 	 * lost. By default, the next instance resumes from a backup that is about a second
 	 * old.

@@ -13,6 +13,7 @@ import org.springframework.beans.factory.ObjectProvider;
 
 import io.processhub.context.HubConfigurationException;
 import io.processhub.logging.ErrorText;
+import io.processhub.store.JournalStore;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StoreCodec;
 import io.processhub.store.WorkflowMessageStore;
@@ -43,6 +44,9 @@ final class WorkflowStoreCheck {
 								expires ? "'expireAfter'" : "a StateProjection"),
 						USE_JDBC + "let your store implement WorkflowProcessStore.");
 			}
+			if (type.states().journal() != null) {
+				checkJournal(hub, type, stores.getIfAvailable());
+			}
 			TaskType task = TaskType.of(type);
 			if (task != null) {
 				checkMessages(hub, "The @HubTask method " + task.method().name(),
@@ -53,6 +57,24 @@ final class WorkflowStoreCheck {
 				checkMessages(hub, "The process type '%s' makes requests and therefore".formatted(type.name()),
 						stores.getIfAvailable());
 			}
+		}
+	}
+
+	private static void checkJournal(String hub, ProcessType type, @Nullable ProcessStore store) {
+		String description = "The process type '%s' has a journal, which its store cannot keep."
+			.formatted(type.currentName());
+		JournalStore journal = (store != null) ? store.journal() : null;
+		if (store == null || journal == null) {
+			throw new HubConfigurationException(hub, description,
+					USE_JDBC + "let your ProcessStore provide a JournalStore." + USE_MEMORY);
+		}
+		try {
+			// Entries are committed through the message store
+			store.messages();
+			journal.initialize();
+		}
+		catch (UnsupportedOperationException ex) {
+			throw new HubConfigurationException(hub, description, ErrorText.message(ex), ex);
 		}
 	}
 

@@ -31,6 +31,7 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.directory.Ids;
 import io.processhub.directory.Labels;
 import io.processhub.process.HubRunnable;
+import io.processhub.state.JournalSettings;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
@@ -175,7 +176,8 @@ public final class HubProcessScanner {
 		}
 		return processType
 			.withPersistence(new PersistenceSettings(durability, stateVersion(beanName, annotation, hub), null, fields,
-					this.projections.find(methods, annotation, hub), isAtomic(methods, annotation, hub)))
+					this.projections.find(methods, annotation, hub), isAtomic(methods, annotation, hub),
+					journal(methods, annotation, hub, durability)))
 			.withOnDemand(onDemand(methods, annotation, hub, durability, fields))
 			.withReconfigurable(annotation.reconfigurable())
 			.withLabels(labels(beanName, annotation, hub))
@@ -190,6 +192,29 @@ public final class HubProcessScanner {
 					"Remove 'atomic', or move the handlers and their state to a process that is not a HubRunnable.");
 		}
 		return annotation.atomic();
+	}
+
+	private @Nullable JournalSettings journal(HandlerMethods methods, HubProcess annotation, String hub,
+			Durability durability) {
+		String subject = "The @HubProcess bean '%s' ".formatted(methods.beanName());
+		if (annotation.journalContents() && annotation.journal().isEmpty()) {
+			throw new HubConfigurationException(hub, subject + "has 'journalContents', but no journal.",
+					"Add a retention such as journal = \"30d\", or remove 'journalContents'.");
+		}
+		Duration retention = duration(methods.beanName(), "journal", annotation.journal(), hub);
+		if (retention == null) {
+			return null;
+		}
+		if (durability != Durability.STORE || HubRunnable.class.isAssignableFrom(methods.userClass())) {
+			throw new HubConfigurationException(hub, subject
+					+ "cannot keep a journal, because its handlers do not commit their changes to the database.",
+					"Use durable = STORE on a process that is not a HubRunnable, or remove 'journal'.");
+		}
+		if (retention.toMinutes() < 1 || retention.toDays() > 36_500) {
+			throw new HubConfigurationException(hub, subject + "would keep its journal for " + retention + ".",
+					"Set 'journal' to a duration from 1m to 36500d, with its unit.");
+		}
+		return new JournalSettings(retention, annotation.journalContents());
 	}
 
 	private int maxConcurrency(String beanName, HubProcess annotation, String hub) {

@@ -24,6 +24,8 @@ import io.processhub.EnsureFuture;
 import io.processhub.FailedReminder;
 import io.processhub.HubEvent;
 import io.processhub.HubNode;
+import io.processhub.JournalEntry;
+import io.processhub.JournalQuery;
 import io.processhub.MessageInfo;
 import io.processhub.MessageQuery;
 import io.processhub.ProcessHubException;
@@ -273,6 +275,12 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	public CompletableFuture<Optional<String>> storedState(String id) {
 		Assert.notNull(id, "'id' must not be null");
 		return this.engine.storedState(id);
+	}
+
+	@Override
+	public CompletableFuture<StoredPage<JournalEntry>> journal(JournalQuery query) {
+		Assert.notNull(query, "'query' must not be null");
+		return this.engine.journal(query);
 	}
 
 	@Override

@@ -5,6 +5,8 @@
 
 package io.processhub.engine;
 
+import java.util.function.BooleanSupplier;
+
 import io.processhub.engine.backlog.DeadLetterService;
 import io.processhub.engine.backlog.MessageBacklog;
 import io.processhub.engine.backlog.MessageGroups;
@@ -16,6 +18,7 @@ import io.processhub.engine.messages.AbsentRecipients;
 import io.processhub.engine.messages.CallReplies;
 import io.processhub.engine.messages.CommitReads;
 import io.processhub.engine.messages.DurableSender;
+import io.processhub.engine.messages.Journals;
 import io.processhub.engine.messages.LostRuns;
 import io.processhub.engine.messages.MessageDeletions;
 import io.processhub.engine.messages.MessageNotifier;
@@ -54,8 +57,11 @@ final class DurableParts {
 		HubContext context = hub.context;
 		HubEnginePorts ports = hub.ports;
 		MessageDeletions deletions = new MessageDeletions(context, table, hub.nodes, hub.requests);
-		WorkflowMessages messages = new WorkflowMessages(context, table, deletions,
-				() -> hub.nodes.cluster().protocol() < Protocol.REQUEST_OUTCOMES, () -> hub.messages().notifier());
+		BooleanSupplier olderNodes = () -> hub.nodes.cluster().protocol() < Protocol.REQUEST_OUTCOMES;
+		Journals journals = new Journals(context, hub.calls.journaled(), store.store().journal(),
+				table.policy().codec(), olderNodes);
+		WorkflowMessages messages = new WorkflowMessages(context, table, deletions, journals, olderNodes,
+				() -> hub.messages().notifier());
 		MessageWriter writer = new MessageWriter(context, table);
 		MessageResults results = new MessageResults(context, messages, writer, ports.monitor());
 		LostRuns lostRuns = new LostRuns(context, table, hub.nodes, () -> hub.messages().tasks().advanceAll());

@@ -33,6 +33,8 @@ import io.processhub.FailedReminder;
 import io.processhub.HubEvent;
 import io.processhub.HubNode;
 import io.processhub.HubNotRunningException;
+import io.processhub.JournalEntry;
+import io.processhub.JournalQuery;
 import io.processhub.MessageInfo;
 import io.processhub.MessageQuery;
 import io.processhub.MessageSerializationException;
@@ -474,6 +476,11 @@ public final class HubEngine {
 	public CompletableFuture<Optional<String>> storedState(String id) {
 		HubParts hub = hub();
 		return result(hub, hub.catalog.state(id));
+	}
+
+	public CompletableFuture<StoredPage<JournalEntry>> journal(JournalQuery query) {
+		HubParts hub = hub();
+		return result(hub, hub.catalog.journal(query));
 	}
 
 	public CompletableFuture<Long> reproject(String type) {

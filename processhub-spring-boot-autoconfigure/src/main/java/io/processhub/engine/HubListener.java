@@ -23,10 +23,12 @@ import io.processhub.engine.routing.RoutedMessage;
 import io.processhub.engine.rows.RemovalListener;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.journal.Journal;
 import io.processhub.observation.MethodFigures;
 import io.processhub.process.RequestOptions;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
+import io.processhub.state.JournalSettings;
 import io.processhub.supervisor.CommitFaults;
 import io.processhub.supervisor.Envelope;
 import io.processhub.supervisor.ReplyEntry;
@@ -240,6 +242,11 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	@Override
 	public void methodFound(MethodFigures method) {
 		this.hub.ports.monitor().method(method);
+	}
+
+	@Override
+	public @Nullable Journal journal(String id, JournalSettings settings) {
+		return (this.hub.durable != null) ? this.hub.durable.workflows().journals().of(id, settings) : null;
 	}
 
 }

@@ -107,6 +107,7 @@ import io.processhub.engine.routing.CallContext;
 import io.processhub.engine.routing.CallTable;
 import io.processhub.engine.routing.DeadlockDetector;
 import io.processhub.engine.routing.DeliveryErrors;
+import io.processhub.engine.routing.JournaledTypes;
 import io.processhub.engine.routing.MessageSender;
 import io.processhub.engine.routing.RemoteMessageSender;
 import io.processhub.engine.routing.RoutedHandles;
@@ -378,7 +379,7 @@ final class HubParts {
 				strategies.distribution(), strategies.redundancy(), pins);
 		this.waitProbes = new DeadlockDetector(this.context, this.registry, this.nodes, this.supervisor, this.requests);
 		this.calls = new CallContext(settings.hubId(), ports.continuations(), this.supervisor, this.waitProbes,
-				ports.propagation());
+				ports.propagation(), new JournaledTypes(this.context, this.registry, this.supervisor));
 		this.lookup = new ProcessLookup(payloads, types, this.registry, this.nodes, this.replicas, unreachable,
 				settings.supervisor().shutdownTimeout());
 		this.history = new History(this.context, this.nodes);

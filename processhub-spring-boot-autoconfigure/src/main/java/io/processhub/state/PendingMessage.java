@@ -28,6 +28,8 @@ public final class PendingMessage {
 
 	private volatile boolean cancelled;
 
+	private boolean optional;
+
 	public PendingMessage(MessageChange change) {
 		this(change, change instanceof NewMessage);
 	}
@@ -53,6 +55,23 @@ public final class PendingMessage {
 			this.revision = revision;
 		}
 		return new StateCommit.Change(this.revision, this.change);
+	}
+
+	/**
+	 * Create a change that is discarded if there is nothing else to write.
+	 */
+	public static PendingMessage optional(MessageChange change) {
+		PendingMessage message = new PendingMessage(change, false);
+		message.optional = true;
+		return message;
+	}
+
+	public boolean isOptional() {
+		return this.optional;
+	}
+
+	public boolean isJournalEntry() {
+		return this.change instanceof NewMessage message && message.isJournalEntry();
 	}
 
 	public boolean isOrdered() {

@@ -103,6 +103,10 @@ public final class DurableDelivery implements Envelope {
 		return this.result;
 	}
 
+	DurableMessage stored() {
+		return this.stored;
+	}
+
 	String key() {
 		return this.stored.key();
 	}

@@ -10,6 +10,8 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.journal.EntryBuilder;
+import io.processhub.journal.Journal;
 import io.processhub.state.ProcessResult;
 import io.processhub.state.WaitingRequest;
 import io.processhub.store.HandledMessage;
@@ -101,6 +103,16 @@ public interface DurableMessage {
 	 * another kind of message.
 	 */
 	@Nullable Correlation correlation();
+
+	/**
+	 * Describe this attempt for the journal of the recipient.
+	 */
+	EntryBuilder journalEntry(Journal journal);
+
+	/**
+	 * Return the entry for the attempt that has produced this outcome, if there was one.
+	 */
+	@Nullable NewMessage journalEntryOfAttempt(Journal journal);
 
 	/**
 	 * The two traces of a request that waits for the result of its recipient.

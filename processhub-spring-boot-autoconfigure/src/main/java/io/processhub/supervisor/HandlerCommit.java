@@ -20,8 +20,8 @@ import io.processhub.supervisor.persistence.TransactionResult;
 /**
  * Prepares the changes that are committed together with the state after a handler: the
  * acknowledgement of a durable message, the reply to a request, the idempotency key of a
- * call, and the projection. Also tracks the changes of an atomic handler. Used by the
- * thread that has the turn.
+ * call, the journal, and the projection. Also tracks the changes of an atomic handler.
+ * Used by the thread that has the turn.
  */
 final class HandlerCommit {
 
@@ -37,14 +37,17 @@ final class HandlerCommit {
 
 	private final @Nullable IdempotentCall call;
 
+	private final @Nullable HandlerJournal journal;
+
 	private HandlerCommit(Instance instance, Envelope envelope, boolean lost, @Nullable ProjectedState projected,
-			@Nullable AtomicHandler atomic, @Nullable IdempotentCall call) {
+			@Nullable AtomicHandler atomic, @Nullable IdempotentCall call, @Nullable HandlerJournal journal) {
 		this.instance = instance;
 		this.envelope = envelope;
 		this.lost = lost;
 		this.projected = projected;
 		this.atomic = atomic;
 		this.call = call;
+		this.journal = journal;
 	}
 
 	/**
@@ -53,7 +56,7 @@ final class HandlerCommit {
 	 * @return the commit, or {@code null} if only the state is committed
 	 */
 	static @Nullable HandlerCommit begin(Instance instance, Envelope envelope, MessageHandler handler, Object message,
-			@Nullable IdempotentCall call) {
+			@Nullable IdempotentCall call, @Nullable HandlerJournal journal) {
 		Cell cell = instance.cell();
 		CommitFaults faults = cell.context.listener.faults();
 		boolean lost = faults.isActive() && injectFault(faults, cell, envelope, handler, message);
@@ -66,15 +69,15 @@ final class HandlerCommit {
 		}
 		boolean isAtomic = cell.type().states().atomic();
 		if (!isAtomic && call == null) {
-			return (lost || projected != null || envelope instanceof DurableDelivery)
-					? new HandlerCommit(instance, envelope, lost, projected, null, null) : null;
+			return (lost || projected != null || journal != null || envelope instanceof DurableDelivery)
+					? new HandlerCommit(instance, envelope, lost, projected, null, null, journal) : null;
 		}
 		Savepoint savepoint = Savepoint.of(cell.persistence(), handler.isReadOnly() ? null : instance.captureState());
 		if (call != null) {
 			call.begin(savepoint);
 		}
 		return new HandlerCommit(instance, envelope, lost, projected,
-				isAtomic ? new AtomicHandler(instance, savepoint, handler.isReadOnly()) : null, call);
+				isAtomic ? new AtomicHandler(instance, savepoint, handler.isReadOnly()) : null, call, journal);
 	}
 
 	/**
@@ -108,6 +111,10 @@ final class HandlerCommit {
 
 	@Nullable AtomicHandler atomic() {
 		return this.atomic;
+	}
+
+	@Nullable HandlerJournal journal() {
+		return this.journal;
 	}
 
 	boolean hasIdempotencyKey() {
@@ -160,6 +167,9 @@ final class HandlerCommit {
 		if (this.call != null) {
 			this.call.setResult(value, error);
 		}
+		if (this.journal != null) {
+			this.journal.setThrown(error);
+		}
 	}
 
 	/**
@@ -200,6 +210,9 @@ final class HandlerCommit {
 	void end(Turn turn, @Nullable Throwable error, boolean rolledBack) {
 		if (this.call != null) {
 			this.call.end(error, rolledBack);
+		}
+		if (this.journal != null) {
+			this.journal.end(error, rolledBack);
 		}
 		if (this.atomic != null) {
 			this.atomic.end(turn);

@@ -329,7 +329,8 @@ final class HandlerInvocation {
 		if (this.idempotentCall != null && this.earlier != null) {
 			return this.idempotentCall.authorize(this.earlier, handler, message);
 		}
-		this.turn.commit(HandlerCommit.begin(this.instance, this.envelope, handler, message, this.idempotentCall));
+		this.turn.commit(HandlerCommit.begin(this.instance, this.envelope, handler, message, this.idempotentCall,
+				HandlerJournal.begin(this.instance, this.envelope, handler, message, this.observation)));
 		this.turn.handler(this.instance.isRunnable() ? null : handler);
 		try {
 			return handler.handle(this.instance.requiredTarget(), message, this.instance);

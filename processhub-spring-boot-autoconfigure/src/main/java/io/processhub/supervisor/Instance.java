@@ -368,6 +368,11 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	@Override
+	public void includeJournalEntries(boolean last) {
+		HandlerCommit.of(this).map(HandlerCommit::journal).ifPresent((journal) -> journal.beforeSnapshot(last));
+	}
+
+	@Override
 	public void afterCheckpoint(Snapshot snapshot) {
 		HandlerCommit.of(this).ifPresent((commit) -> commit.afterCheckpoint(snapshot));
 	}

@@ -39,6 +39,14 @@ final class ReminderTick implements Tick {
 		this.reminder = reminder;
 	}
 
+	String name() {
+		return this.name;
+	}
+
+	int attempt() {
+		return this.reminder.failures() + 1;
+	}
+
 	@Override
 	public Object message() {
 		return this.cell.type().readMessage(this.reminder, this.cell.context.codec);

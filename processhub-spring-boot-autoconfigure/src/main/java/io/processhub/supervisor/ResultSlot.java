@@ -11,7 +11,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 
+import io.processhub.JournalEntry;
+import io.processhub.journal.EntryBuilder;
 import io.processhub.state.ProcessResult;
 import io.processhub.state.WaitingRequest;
 import io.processhub.store.NewMessage;
@@ -62,8 +65,22 @@ public final class ResultSlot {
 			this.cell.reminderScheduler().change(ProcessResult.REMINDER_NAME, result.toReminder());
 			replies.forEach(this.commits::include);
 			// A message change also keeps an outage copy from standing in for the commit
-			return this.commits.include(DurableDelivery.OWNERSHIP_CHECK).committed();
+			CompletionStage<Boolean> committed = this.commits.include(DurableDelivery.OWNERSHIP_CHECK).committed();
+			HandlerJournal handler = HandlerJournal.of(this.cell);
+			if (handler != null) {
+				handler.add(toJournalEntry(handler, result), committed);
+			}
+			return committed;
 		}
+	}
+
+	private static NewMessage toJournalEntry(HandlerJournal handler, ProcessResult result) {
+		String type = result.types().isEmpty() ? "null" : result.types().get(0);
+		EntryBuilder entry = handler.journal()
+			.entry(JournalEntry.Kind.COMPLETION, ClassUtils.getShortName(type))
+			.traceId(handler.traceId());
+		return result.failed() ? entry.error(type, result.text()).build(JournalEntry.Outcome.FAILED, null)
+				: entry.content(() -> result.types().isEmpty() ? null : result.text().strip()).build();
 	}
 
 	void add(WaitingRequest request) {

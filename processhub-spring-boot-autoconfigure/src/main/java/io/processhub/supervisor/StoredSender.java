@@ -136,6 +136,10 @@ public final class StoredSender {
 		return this.commits.cancel(key, stored);
 	}
 
+	public @Nullable HandlerJournal journal() {
+		return HandlerJournal.of(this.instance.cell());
+	}
+
 	public MessageHandlers handlers() {
 		return this.instance.cell().type().handlers();
 	}

@@ -11,8 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageSerializationException;
+import io.processhub.journal.Journal;
 import io.processhub.observation.MethodFigures;
 import io.processhub.process.RequestOptions;
+import io.processhub.state.JournalSettings;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.persistence.StateWriter;
@@ -167,6 +169,13 @@ public interface SupervisorListener {
 	 * if serialization is {@linkplain #verifiesSerialization() verified}.
 	 */
 	default void serializationFailed(MessageSerializationException failure) {
+	}
+
+	/**
+	 * Return the journal of a process, or {@code null} if no entries can be recorded.
+	 */
+	default @Nullable Journal journal(String id, JournalSettings settings) {
+		return null;
 	}
 
 }

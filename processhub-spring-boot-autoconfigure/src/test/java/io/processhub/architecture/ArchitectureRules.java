@@ -58,7 +58,7 @@ final class ArchitectureRules {
 			"cluster.hazelcast.bootstrap", "cluster.hazelcast.discovery", "cluster.hazelcast.membership",
 			"cluster.hazelcast.value", "cluster.hazelcast.tls", "cluster.hazelcast.transport", "observation",
 			"propagation", "work", "store", "store.jackson", "store.jdbc", "client", "supervisor",
-			"supervisor.definition", "supervisor.handler", "supervisor.persistence", "state", "engine",
+			"supervisor.definition", "supervisor.handler", "supervisor.persistence", "state", "journal", "engine",
 			"engine.support", "engine.protocol", "engine.view", "engine.records", "engine.database", "engine.rows",
 			"engine.writer", "engine.replication", "engine.placement", "engine.events", "engine.routing",
 			"engine.lifecycle", "engine.move", "engine.reconcile", "engine.heal", "engine.control", "engine.messages",
@@ -73,8 +73,8 @@ final class ArchitectureRules {
 	 */
 	private static final List<String> CORE_PACKAGES = List.of("", "annotation..", "process..", "hook..", "strategy..",
 			"time..", "logging..", "memory..", "diagnostics..", "value..", "wire..", "directory..", "registry..",
-			"cluster..", "observation..", "propagation..", "work..", "store", "client..", "state..", "supervisor..",
-			"engine..", "core..");
+			"cluster..", "observation..", "propagation..", "work..", "store", "client..", "state..", "journal..",
+			"supervisor..", "engine..", "core..");
 
 	/**
 	 * The packages whose public types applications and extensions see.

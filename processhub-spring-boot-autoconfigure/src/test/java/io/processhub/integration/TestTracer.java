@@ -32,7 +32,7 @@ import io.processhub.observation.HubObservations;
 /**
  * The tracer of one node, put together as Spring Boot does it.
  */
-final class TestTracer implements AutoCloseable {
+public final class TestTracer implements AutoCloseable {
 
 	final List<MutableSpan> spans = new CopyOnWriteArrayList<>();
 
@@ -42,7 +42,7 @@ final class TestTracer implements AutoCloseable {
 
 	private final ObservationRegistry registry = ObservationRegistry.create();
 
-	TestTracer() {
+	public TestTracer() {
 		ThreadLocalCurrentTraceContext current = ThreadLocalCurrentTraceContext.newBuilder()
 			.addScopeDecorator(MDCScopeDecorator.get())
 			.build();
@@ -69,6 +69,10 @@ final class TestTracer implements AutoCloseable {
 					new DefaultTracingObservationHandler(this.tracer)));
 	}
 
+	public ObservationRegistry registry() {
+		return this.registry;
+	}
+
 	HubObservations observations() {
 		return new HubObservations(this.registry);
 	}
@@ -77,7 +81,7 @@ final class TestTracer implements AutoCloseable {
 	 * Do something in a new trace.
 	 * @return what it returned, and the trace
 	 */
-	<T> Traced<T> trace(Supplier<T> task) {
+	public <T> Traced<T> trace(Supplier<T> task) {
 		Span span = this.tracer.nextSpan().name("test").start();
 		Tracer.SpanInScope scope = this.tracer.withSpan(span);
 		try {
@@ -112,7 +116,7 @@ final class TestTracer implements AutoCloseable {
 	 * @param traceId the id of the trace
 	 * @param spanId the id of the span around it
 	 */
-	record Traced<T>(T result, String traceId, String spanId) {
+	public record Traced<T>(T result, String traceId, String spanId) {
 
 	}
 

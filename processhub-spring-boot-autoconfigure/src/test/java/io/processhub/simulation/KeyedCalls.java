@@ -36,7 +36,7 @@ final class KeyedCalls {
 
 	static final String TYPE = "till";
 
-	private static final int TILLS = 4;
+	static final int TILLS = 4;
 
 	private static final int REPETITIONS = 5;
 
@@ -106,7 +106,7 @@ final class KeyedCalls {
 	/**
 	 * Adds these calls to the workflows.
 	 */
-	static final class Plan extends WorkflowsPlan {
+	static class Plan extends WorkflowsPlan {
 
 	}
 

@@ -182,6 +182,9 @@ final class SimulationRun {
 		this.quietCheck.check();
 		this.cluster.workflows().outcomes().check();
 		this.cluster.workflows().children().check();
+		if (this.cluster.plan() instanceof JournalCheck.Plan) {
+			new JournalCheck(this.cluster.store()).check();
+		}
 		this.workload.readAll();
 		throwViolation();
 	}

@@ -60,6 +60,7 @@ import io.processhub.annotation.Durability;
  * timeout have caused. They reach only the process that has made it</li>
  * <li>D12: A task queue keeps to its concurrency and its rate</li>
  * <li>D13: A call with an idempotency key is applied once, and has one reply</li>
+ * <li>D14: A journal agrees with the state of its process</li>
  * </ul>
  * <p>
  * {@code docs/verification.md} lists the limits of the product that the checks allow for,

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.processhub.store.NewMessage;
 import io.processhub.store.RequestCancellation;
+import io.processhub.store.StateCommit;
 import io.processhub.store.WorkflowMessageStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -98,6 +100,43 @@ class WorkflowSimulationTests {
 	@Test
 	void invariantsHoldWithRepeatedCalls() {
 		assertInvariants("workflows with repeated calls", new KeyedCalls.Plan());
+	}
+
+	@Test
+	void invariantsHoldWithJournals() {
+		assertInvariants("workflows with journals", new JournalCheck.Plan());
+	}
+
+	@Test
+	@Tag("extended")
+	void journalThatIgnoresFencingIsFound() {
+		SimulationPlan plan = new JournalCheck.Plan() {
+
+			@Override
+			SimulatedStore store(SimulatedWorld world) {
+				return new SimulatedStore(world) {
+
+					@Override
+					List<Boolean> commit(List<StateCommit> commits) {
+						List<Boolean> saved = super.commit(commits);
+						reliableJournal().append("sim", IntStream.range(0, commits.size())
+							.filter((i) -> !saved.get(i))
+							.boxed()
+							.flatMap((i) -> commits.get(i).missingFrom(0).stream())
+							.filter((change) -> change instanceof NewMessage message && message.isJournalEntry())
+							.map(NewMessage.class::cast)
+							.toList());
+						return saved;
+					}
+
+				};
+			}
+
+		};
+		assertThat(IntStream.range(0, 60)
+			.anyMatch((seed) -> String.valueOf(SimulationRun.of(plan.course(seed), plan).failure())
+				.contains("the journal of")))
+			.isTrue();
 	}
 
 	@Test

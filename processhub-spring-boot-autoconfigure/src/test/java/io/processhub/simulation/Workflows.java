@@ -105,12 +105,14 @@ final class Workflows {
 			this.outcomes.started(task, context.idempotencyKey());
 			return CompletableFuture.completedFuture(0);
 		}, 1, Duration.ofSeconds(3), (task) -> "");
-		return List.of(this.hung.queueType(member), this.keyedCalls.type(),
+		List<ProcessType> types = List.of(this.hung.queueType(member), this.keyedCalls.type(),
 				stored(ChildWorkflows.TYPE, ChildWorkflows.Relative.class, Object.class, this.children::newProcess),
 				stored(Requester.TYPE, Requester.class, Requester.Journal.class, () -> new Requester(this.cluster)),
 				stored(Responder.TYPE, Responder.class, int[].class, () -> new Responder(member)),
 				this.cluster.plan().queueType(this.limits.observe(step, member)),
 				this.cluster.plan().queueType(this.limits.observe(job, member)));
+		return (this.cluster.plan() instanceof JournalCheck.Plan)
+				? types.stream().map(JournalCheck::withJournal).toList() : types;
 	}
 
 	private static ProcessType stored(String name, Class<?> type, Class<?> state, ProcessType.InstanceFactory factory) {

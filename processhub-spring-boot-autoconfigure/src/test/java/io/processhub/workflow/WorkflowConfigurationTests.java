@@ -35,6 +35,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.HubTask;
 import io.processhub.annotation.OnFailure;
+import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.OnReply;
 import io.processhub.annotation.ProcessState;
 import io.processhub.annotation.Redelivery;
@@ -85,6 +86,9 @@ class WorkflowConfigurationTests {
 				Arguments.of(UnstoredRequester.class, "only a stored process"),
 				Arguments.of(FailureWithoutRequest.class, "must take the request"),
 				Arguments.of(ExpiryWithoutIdle.class, "cannot expire"),
+				Arguments.of(UnstoredJournal.class, "cannot keep a journal"),
+				Arguments.of(JournalWithoutUnit.class, "would keep its journal for PT0.03S"),
+				Arguments.of(ContentsWithoutJournal.class, "but no journal"),
 				Arguments.of(WrongReply.class, "takes a java.lang.String"),
 				Arguments.of(UnstoredProjection.class, "cannot share a transaction"));
 	}
@@ -333,6 +337,42 @@ class WorkflowConfigurationTests {
 
 		@Override
 		public void remove(String id) {
+		}
+
+	}
+
+	@HubProcess(journal = "30d")
+	static class UnstoredJournal {
+
+		@ProcessState
+		int count;
+
+		@OnMessage
+		void handle(String message) {
+		}
+
+	}
+
+	@HubProcess(durable = Durability.STORE, journal = "30")
+	static class JournalWithoutUnit {
+
+		@ProcessState
+		int count;
+
+		@OnMessage
+		void handle(String message) {
+		}
+
+	}
+
+	@HubProcess(durable = Durability.STORE, journalContents = true)
+	static class ContentsWithoutJournal {
+
+		@ProcessState
+		int count;
+
+		@OnMessage
+		void handle(String message) {
 		}
 
 	}

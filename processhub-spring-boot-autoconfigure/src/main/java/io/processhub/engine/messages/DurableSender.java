@@ -7,6 +7,7 @@ package io.processhub.engine.messages;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +28,7 @@ import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.routing.CallContext;
 import io.processhub.engine.routing.CallFuture;
+import io.processhub.journal.JournalHeaders;
 import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
@@ -113,8 +115,18 @@ public final class DurableSender {
 		return send(id, message, (content) -> {
 			Instant now = this.table.now();
 			return new NewMessage(id, options.key(), shorten(MessageNames.stored(message)),
-					this.table.serializer().write(content, through), now, options.dueAt(now));
+					this.table.serializer().write(withJournalHeaders(id, content), through), now, options.dueAt(now));
 		}, (created) -> store(created, options));
+	}
+
+	private Content withJournalHeaders(String id, Content content) {
+		String sender = this.calls.journaled().senderFor(id);
+		if (sender == null) {
+			return content;
+		}
+		Map<String, String> headers = JournalHeaders.with(content.trace(), JournalHeaders.SENDER, sender);
+		return new Content(content.message(), content.context(),
+				JournalHeaders.with(headers, JournalHeaders.RECIPIENT, id));
 	}
 
 	/**

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.journal.JournalHeaders;
 import io.processhub.process.RequestFailure;
 import io.processhub.process.RequestOptions;
 import io.processhub.store.RequestKeys;
@@ -65,6 +66,11 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 	MessageDocument withErrorText(String text) {
 		return new MessageDocument(this.type, this.method, this.parameters, List.of(this.values.get(0), text),
 				this.context, this.trace, this.workflow);
+	}
+
+	MessageDocument withJournalHeader(String name, @Nullable String value) {
+		return (value != null) ? new MessageDocument(this.type, this.method, this.parameters, this.values, this.context,
+				JournalHeaders.with(this.trace, name, value), this.workflow) : this;
 	}
 
 	Optional<String> errorText() {

@@ -34,6 +34,7 @@ import io.processhub.store.CompletedMessage;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.EntryRefusedException;
 import io.processhub.store.MessageStore;
+import io.processhub.store.NewMessage;
 import io.processhub.supervisor.DurableDelivery.Result;
 import io.processhub.supervisor.definition.TaskType;
 
@@ -222,10 +223,15 @@ public final class MessageResults {
 						message.describe(), attempts, next, text),
 					(attempts == 1 || delay == null) ? error : null);
 		}
+		Journals journals = this.messages.journals();
+		List<NewMessage> ofRecipient = journals.failureForRecipient(message, error);
+		List<NewMessage> entries = new ArrayList<>(ofRecipient);
+		entries.addAll(journals.failureForRequester(message, error));
 		return this.table.changeWithRetries((store, hub) -> {
-			if (reported == null || !reportFailure(hub, reported)) {
-				MessageTable.writeError(text, error.getClass().getName(),
-						(stored) -> store.fail(hub, message.id(), attempts, stored, retryAt));
+			if (reported == null || !reportFailure(hub, reported, ofRecipient)) {
+				MessageTable.writeError(text, error.getClass().getName(), entries.isEmpty()
+						? (stored) -> store.fail(hub, message.id(), attempts, stored, retryAt)
+						: (stored) -> journals.store().fail(hub, message.id(), attempts, stored, retryAt, entries));
 			}
 		});
 	}
@@ -234,9 +240,11 @@ public final class MessageResults {
 	 * Replace a request with its failure. Blocks.
 	 * @return {@code false} if the store refuses the failure
 	 */
-	private boolean reportFailure(String hub, CompletedMessage reported) {
+	private boolean reportFailure(String hub, CompletedMessage reported, List<NewMessage> journalEntries) {
 		try {
-			this.messages.replace(hub, List.of(reported));
+			if (this.messages.replace(hub, List.of(reported)).get(0)) {
+				this.messages.journals().append(journalEntries);
+			}
 			return true;
 		}
 		catch (EntryRefusedException ex) {

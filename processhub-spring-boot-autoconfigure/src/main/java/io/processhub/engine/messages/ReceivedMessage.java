@@ -6,6 +6,7 @@
 package io.processhub.engine.messages;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +17,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.SendOptions;
+import io.processhub.journal.EntryBuilder;
+import io.processhub.journal.Journal;
+import io.processhub.journal.JournalHeaders;
 import io.processhub.logging.ErrorText;
 import io.processhub.state.ProcessResult;
 import io.processhub.store.CompletedMessage;
@@ -45,6 +49,10 @@ public final class ReceivedMessage implements DurableMessage {
 	private volatile @Nullable NewMessage reply;
 
 	private volatile boolean checkpointed;
+
+	private volatile @Nullable Instant began;
+
+	private volatile @Nullable EntryBuilder journalEntry;
 
 	/**
 	 * The wait that follows a refused admission of this message, or of an earlier one of
@@ -165,7 +173,7 @@ public final class ReceivedMessage implements DurableMessage {
 		return RequestKeys.toBegun(document().cancellableKey().orElseThrow(), id()) + ":" + purpose;
 	}
 
-	private @Nullable MessageDocument tryParse() {
+	@Nullable MessageDocument tryParse() {
 		if (this.document == null) {
 			this.document = serializer().tryParse(this.stored.body()).orElse(null);
 		}
@@ -205,6 +213,37 @@ public final class ReceivedMessage implements DurableMessage {
 	@Override
 	public void handledBy(HandlerMethod method) {
 		this.method = method;
+		if (this.journalEntry != null || hasJournaledRequester()) {
+			this.began = this.messages.table().now();
+		}
+	}
+
+	private boolean hasJournaledRequester() {
+		return trace().containsKey(JournalHeaders.RETENTION);
+	}
+
+	MessageEntries.Attempt endAttempt() {
+		return this.messages.journals().endAttempt(attempt(), this.began);
+	}
+
+	private NewMessage createOutcome(MessageDocument outcome, boolean afterCheckpoint) {
+		return this.messages.createOutcome(outcome.withJournalHeader(JournalHeaders.ATTEMPT,
+				hasJournaledRequester() ? endAttempt().toHeader() : null), afterCheckpoint);
+	}
+
+	@Override
+	public EntryBuilder journalEntry(Journal journal) {
+		EntryBuilder entry = this.journalEntry;
+		if (entry == null) {
+			entry = MessageEntries.ofDelivery(journal, document()).attempt(attempt());
+			this.journalEntry = entry;
+		}
+		return entry;
+	}
+
+	@Override
+	public @Nullable NewMessage journalEntryOfAttempt(Journal journal) {
+		return MessageEntries.ofLastAttempt(journal, document());
 	}
 
 	@Override
@@ -214,7 +253,7 @@ public final class ReceivedMessage implements DurableMessage {
 
 	@Override
 	public NewMessage reply(@Nullable Object value) {
-		NewMessage created = this.messages.createOutcome(writeReply(value), this.checkpointed);
+		NewMessage created = createOutcome(writeReply(value), this.checkpointed);
 		this.reply = created;
 		return created;
 	}
@@ -244,7 +283,7 @@ public final class ReceivedMessage implements DurableMessage {
 
 	@Override
 	public NewMessage committedFailure(Throwable error) {
-		return this.messages.createOutcome(failure(WorkflowHeader.Kind.EXCEPTION, error), this.checkpointed);
+		return createOutcome(failure(WorkflowHeader.Kind.EXCEPTION, error), this.checkpointed);
 	}
 
 	@Override
@@ -337,8 +376,7 @@ public final class ReceivedMessage implements DurableMessage {
 			return null;
 		}
 		MessageDocument failure = failure(WorkflowHeader.Kind.FAILURE, error).withErrorText(ErrorText.withRoot(error));
-		return new CompletedMessage(removal(), this.messages.createOutcome(failure, false), this.processId,
-				this.storeEpoch);
+		return new CompletedMessage(removal(), createOutcome(failure, false), this.processId, this.storeEpoch);
 	}
 
 	/**

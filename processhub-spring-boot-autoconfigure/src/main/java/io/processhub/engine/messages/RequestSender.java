@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.JournalEntry;
 import io.processhub.SendOptions;
 import io.processhub.engine.support.HubContext;
 import io.processhub.process.RequestOptions;
@@ -29,6 +30,7 @@ import io.processhub.store.RequestCancellation;
 import io.processhub.store.RequestKeys;
 import io.processhub.store.WorkflowMessageStore;
 import io.processhub.supervisor.DurableDelivery.Content;
+import io.processhub.supervisor.HandlerJournal;
 import io.processhub.supervisor.StoredSender;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.MessageHandlers;
@@ -125,15 +127,27 @@ public final class RequestSender {
 	 */
 	public void cancel(StoredSender requester, String name) {
 		checkStore();
-		include(requester, RequestCancellation.toMessage(RequestKeys.prefixOf(requester.id(), name),
-				randomUuid().toString(), this.messages.table().now()));
+		CompletionStage<Boolean> committed = include(requester, RequestCancellation.toMessage(
+				RequestKeys.prefixOf(requester.id(), name), randomUuid().toString(), this.messages.table().now()));
+		HandlerJournal handler = requester.journal();
+		if (handler != null) {
+			handler.add(handler.journal()
+				.entry(JournalEntry.Kind.CANCELLATION, name)
+				.requestName(name)
+				.traceId(handler.traceId())
+				.build(), committed);
+		}
 	}
 
-	private CompletionStage<Void> commit(StoredSender requester, MessageDocument plain, @Nullable Duration timeout,
+	private CompletionStage<Boolean> commit(StoredSender requester, MessageDocument plain, @Nullable Duration timeout,
 			@Nullable RequestOptions options) {
 		Instant deadline = (timeout != null && options != null && options.isCancelOnTimeout())
 				? SendOptions.durable().after(timeout).dueAt(this.messages.table().now()) : null;
 		MessageDocument request = (options != null) ? plain.withOptions(options, deadline) : plain;
+		HandlerJournal handler = requester.journal();
+		if (handler != null) {
+			request = MessageEntries.withHeaders(request, handler, (options != null) ? options.name() : null);
+		}
 		WorkflowHeader header = request.header();
 		NewMessage message = this.messages.create(request);
 		requester.open(new OpenRequest(header.id(), header.displayName(), header.recipient(), message.sentAt(), false));
@@ -143,7 +157,10 @@ public final class RequestSender {
 							WorkflowHeader.Result.unknown("No reply within " + timeout)),
 					SendOptions.durable().after(timeout).key(header.timeoutKey())));
 		}
-		CompletionStage<Void> sent = include(requester, message);
+		CompletionStage<Boolean> sent = include(requester, message);
+		if (handler != null) {
+			handler.add(MessageEntries.ofRequest(handler.journal(), request), sent);
+		}
 		if (deadline != null) {
 			// A cancellation covers only the messages that precede it
 			requester.include(RequestCancellation.toMessage(request.cancellableKey().orElseThrow(), header.timeoutKey(),
@@ -152,11 +169,12 @@ public final class RequestSender {
 		return sent;
 	}
 
-	private CompletionStage<Void> include(StoredSender requester, NewMessage message) {
-		return requester.include(message).thenAccept((committed) -> {
+	private CompletionStage<Boolean> include(StoredSender requester, NewMessage message) {
+		return requester.include(message).thenApply((committed) -> {
 			if (committed) {
 				this.notifier.onMessageSent(message);
 			}
+			return committed;
 		});
 	}
 

@@ -65,6 +65,8 @@ public final class WorkflowMessages {
 
 	private final MessageDeletions deletions;
 
+	private final Journals journals;
+
 	private final RequestCanceller canceller;
 
 	private final RequestAdmission admission;
@@ -75,7 +77,7 @@ public final class WorkflowMessages {
 
 	private final Supplier<MessageNotifier> notifier;
 
-	public WorkflowMessages(HubContext context, MessageTable table, MessageDeletions deletions,
+	public WorkflowMessages(HubContext context, MessageTable table, MessageDeletions deletions, Journals journals,
 			BooleanSupplier olderNodes, Supplier<MessageNotifier> notifier) {
 		this.context = context;
 		this.table = table;
@@ -83,6 +85,7 @@ public final class WorkflowMessages {
 		this.storeCancelsTimeouts = table.supportsWorkflows() && table.workflows().cancelsTimeouts();
 		this.taskReader = new TaskReader(context, table);
 		this.deletions = deletions;
+		this.journals = journals;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 		this.notifier = notifier;
 		this.canceller = new RequestCanceller(context, this, table);
@@ -92,6 +95,10 @@ public final class WorkflowMessages {
 
 	public MessageDeletions deletions() {
 		return this.deletions;
+	}
+
+	public Journals journals() {
+		return this.journals;
 	}
 
 	public MessageTable table() {

@@ -18,8 +18,9 @@ import io.processhub.supervisor.ProcessSupervisor;
  * @param supervisor tracks which processes on this node are waiting for each other
  * @param deadlockDetector detects deadlocks between processes on different nodes
  * @param propagation gives the callbacks the thread-local values of the caller
+ * @param journaled the process types that keep a journal
  */
 public record CallContext(String hubId, Executor continuations, ProcessSupervisor supervisor,
-		DeadlockDetector deadlockDetector, Propagation propagation) {
+		DeadlockDetector deadlockDetector, Propagation propagation, JournaledTypes journaled) {
 
 }

@@ -22,6 +22,7 @@ import io.processhub.client.DefaultProcessReference;
 import io.processhub.client.ProcessAddress;
 import io.processhub.engine.events.Observer;
 import io.processhub.engine.protocol.Protocol;
+import io.processhub.journal.JournalHeaders;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
@@ -193,6 +194,7 @@ public final class MessageSender {
 
 	private CompletableFuture<@Nullable Object> route(PendingCall call, Object message) {
 		call.observe(this.observer.message(HubActivity.CALL, call.processId(), message));
+		call.setSender(this.calls.journaled().senderFor(call.processId()));
 		call.route();
 		if (!call.hasReply() && call.correlation() == 0) {
 			this.router.table().track(call);
@@ -222,12 +224,15 @@ public final class MessageSender {
 
 	private void send(String id, int replica, @Nullable ProcessSpec creation, byte[] payload, Map<String, String> trace,
 			SenderContext context) {
+		Map<String, String> headers = JournalHeaders.with(trace, JournalHeaders.SENDER,
+				this.calls.journaled().senderFor(id));
 		this.supervisor.callers()
-			.sendWhenPersisted(MemoryBudget.MESSAGE_OVERHEAD + payload.length,
-					() -> this.router.route(new SerializedMessage(this.remoteSender, id, replica, payload, trace, 0, "",
+			.sendWhenPersisted(MemoryBudget.MESSAGE_OVERHEAD + payload.length, () -> this.router.route(
+					new SerializedMessage(this.remoteSender, id, replica, payload, headers, 0, "",
 							this.remoteSender.deadline(this.callTimeout), 0)
 						.creating(creation)
-						.withContext(context), false));
+						.withContext(context),
+					false));
 	}
 
 	/**

@@ -24,6 +24,7 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.PayloadSerializer;
+import io.processhub.journal.JournalHeaders;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.memory.ObjectSize;
 import io.processhub.supervisor.CallOrigin;
@@ -51,6 +52,8 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 	private final Object message;
 
 	private @Nullable String idempotencyKey;
+
+	private @Nullable String sender;
 
 	private final @Nullable Class<?> replyType;
 
@@ -194,6 +197,10 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 		return this.message;
 	}
 
+	void setSender(@Nullable String sender) {
+		this.sender = sender;
+	}
+
 	void setIdempotencyKey(String idempotencyKey) {
 		this.idempotencyKey = idempotencyKey;
 	}
@@ -265,7 +272,7 @@ final class PendingCall extends CallFuture<@Nullable Object> implements RoutedMe
 
 	@Override
 	public Map<String, String> trace() {
-		return observation().trace();
+		return JournalHeaders.with(observation().trace(), JournalHeaders.SENDER, this.sender);
 	}
 
 	/**

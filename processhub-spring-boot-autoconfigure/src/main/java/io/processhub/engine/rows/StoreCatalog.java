@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.FailedReminder;
+import io.processhub.JournalEntry;
+import io.processhub.JournalQuery;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
@@ -27,14 +29,17 @@ import io.processhub.diagnostics.ProcessReport;
 import io.processhub.diagnostics.RequestSummary;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.support.HubContext;
+import io.processhub.journal.JournalRecord;
 import io.processhub.state.OpenRequest;
 import io.processhub.state.OpenRequests;
 import io.processhub.state.ProcessResult;
 import io.processhub.state.Reminder;
 import io.processhub.state.Reminders;
 import io.processhub.state.SnapshotFormat;
+import io.processhub.store.JournalStore;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.StoredJournalEntry;
 import io.processhub.store.StoredProcess;
 import io.processhub.store.StoredState;
 import io.processhub.supervisor.definition.TypeNames;
@@ -107,6 +112,21 @@ public final class StoreCatalog {
 				: SnapshotFormat.fromColumns(new StoredState(1, null, row.calls())).wakeAt();
 		return new StoredProcessInfo(spec.id(), TypeNames.currentOf(spec.type(), this.context.types()), spec.tag(),
 				row.asleep(), row.process().node(), OpenRequest.NEVER.equals(wakeAt) ? null : wakeAt, row.changedAt());
+	}
+
+	public CompletionStage<StoredPage<JournalEntry>> journal(JournalQuery query) {
+		return this.store.isUsed() ? this.store.forCaller((store) -> journal(store.journal(), query))
+				: CompletableFuture.completedStage(new StoredPage<>(List.of(), null));
+	}
+
+	private StoredPage<JournalEntry> journal(@Nullable JournalStore store, JournalQuery query) {
+		String cursor = query.cursor();
+		int limit = query.limit();
+		List<StoredJournalEntry> rows = (store != null) ? store.read(this.context.hubId(), query.processId(),
+				(cursor != null) ? Long.parseLong(cursor) : 0, !query.isOldestFirst(), limit + 1,
+				Instant.ofEpochMilli(this.context.scheduler().sharedTimeMillis())) : List.of();
+		return new StoredPage<>(rows.stream().limit(limit).map(JournalRecord::read).toList(),
+				(rows.size() > limit) ? Long.toString(rows.get(limit - 1).id()) : null);
 	}
 
 	public CompletionStage<Optional<String>> state(String id) {

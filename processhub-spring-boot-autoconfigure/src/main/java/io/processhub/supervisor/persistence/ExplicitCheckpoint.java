@@ -50,6 +50,11 @@ final class ExplicitCheckpoint {
 
 	private boolean updatesProjection;
 
+	/**
+	 * Whether the process has asked for this checkpoint.
+	 */
+	private boolean requested;
+
 	ExplicitCheckpoint(WriteThroughPersistence persistence, InstanceHandle instance) {
 		this.persistence = persistence;
 		this.cell = persistence.cell;
@@ -58,6 +63,7 @@ final class ExplicitCheckpoint {
 	}
 
 	void start(CheckpointFuture result) {
+		this.requested = true;
 		// If the handler runs on its caller's thread, an open transaction may be the
 		// caller's. Do not join that one, because it commits only after the reply
 		StoreCommits commits = this.persistence.storeCommits();
@@ -82,7 +88,7 @@ final class ExplicitCheckpoint {
 	}
 
 	private void writeAlone(CheckpointFuture result) {
-		Snapshot snapshot = capture(null);
+		Snapshot snapshot = capture(null, false);
 		synchronized (this.cell) {
 			this.gate.beginExplicitWrite(this.sequence);
 		}
@@ -108,7 +114,7 @@ final class ExplicitCheckpoint {
 	void writeIn(StateTransaction transaction, @Nullable RecordedReply reply, boolean committing) {
 		Assert.state(this.persistence.awaitWrites(), () -> this.cell.persistenceContext()
 			.describe(this.cell.id(), "the write of its previous state has not completed yet"));
-		Snapshot snapshot = capture(reply);
+		Snapshot snapshot = capture(reply, committing);
 		if (committing && !this.updatesProjection) {
 			transaction.beforeLastWrite();
 		}
@@ -178,9 +184,12 @@ final class ExplicitCheckpoint {
 		}
 	}
 
-	private Snapshot capture(@Nullable RecordedReply reply) {
+	private Snapshot capture(@Nullable RecordedReply reply, boolean committing) {
 		EncodedState state = DurablePersistence.captureVerified(this.instance);
 		this.instance.beforeCheckpoint();
+		if (this.requested || committing) {
+			this.instance.includeJournalEntries(committing);
+		}
 		ProjectedState projected = this.persistence.projected();
 		this.updatesProjection = projected != null && projected.needsUpdate(this.instance, state);
 		synchronized (this.cell) {

@@ -11,6 +11,7 @@ import org.springframework.util.Assert;
 
 import io.processhub.state.CallDeduplicationTable.RecordedReply;
 import io.processhub.state.EncodedState;
+import io.processhub.state.PendingMessage;
 import io.processhub.state.Projection;
 import io.processhub.state.Snapshot;
 import io.processhub.store.EntryLockedException;
@@ -160,7 +161,7 @@ final class HandlerTransaction {
 	 */
 	private boolean isStateObsolete() {
 		synchronized (this.cell) {
-			return this.cell.isStopped() && this.commits.pending().isEmpty();
+			return this.cell.isStopped() && this.commits.pending().stream().allMatch(PendingMessage::isJournalEntry);
 		}
 	}
 

@@ -51,6 +51,13 @@ public interface InstanceHandle {
 	}
 
 	/**
+	 * Add the journal entries of the current handler to the next snapshot.
+	 * @param last whether the transaction around the handler is about to commit
+	 */
+	default void includeJournalEntries(boolean last) {
+	}
+
+	/**
 	 * Called with a snapshot that the current handler cannot undo, because its write has
 	 * begun or its transaction has committed.
 	 */

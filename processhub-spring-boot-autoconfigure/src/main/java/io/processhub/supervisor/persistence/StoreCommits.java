@@ -60,6 +60,8 @@ public final class StoreCommits {
 
 	private final ReplyLookup replies;
 
+	private @Nullable PendingMessage afterRestart;
+
 	StoreCommits(WriteThroughPersistence persistence) {
 		this.persistence = persistence;
 		this.cell = persistence.cell;
@@ -105,6 +107,22 @@ public final class StoreCommits {
 			this.messages.add(message);
 		}
 		return message;
+	}
+
+	/**
+	 * Commit a change of a crashed instance with the first snapshot of the next one.
+	 * Called under the monitor of the cell.
+	 */
+	public void includeAfterRestart(PendingMessage message) {
+		this.afterRestart = message;
+	}
+
+	void onStart() {
+		this.replies.reset();
+		if (this.afterRestart != null) {
+			include(this.afterRestart);
+			this.afterRestart = null;
+		}
 	}
 
 	/**

@@ -92,7 +92,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 		this.gate.begin(snapshot, this.stored);
 		StoreCommits current = this.commits;
 		if (current != null) {
-			current.replies().reset();
+			current.onStart();
 		}
 	}
 
@@ -323,7 +323,11 @@ final class WriteThroughPersistence extends DurablePersistence {
 			}
 			confirming = this.gate.isConfirmationDue() && isAvailable();
 			List<PendingMessage> messages = pendingMessages();
-			boolean changed = this.gate.beginFlush(state, this.cell.reminders()) || !messages.isEmpty();
+			boolean changed = this.gate.beginFlush(state, this.cell.reminders())
+					|| (!messages.isEmpty() && !messages.stream().allMatch(PendingMessage::isOptional));
+			if (!changed) {
+				settle(messages, false);
+			}
 			snapshot = (changed && isAvailable()) ? snapshot(state).withMessages(messages) : null;
 		}
 		if (snapshot == null && !confirming) {
@@ -608,7 +612,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 		// A process that has ended permanently no longer needs its state, so send the
 		// buffered replies without a write. Do not if durable messages were just
 		// discarded, because a reply would imply that they were committed
-		if (regular && messages.isEmpty()) {
+		if (regular && messages.stream().allMatch(PendingMessage::isJournalEntry)) {
 			buffered.forEach(MessageOutput::release);
 			return;
 		}
