@@ -102,10 +102,11 @@ class DashboardE2eTests {
 		browser.type("/", "twin-7");
 		awaitTexts("#found-count", "1,111 processes, the first 12:");
 		browser.type(Keys.ARROW_DOWN, Keys.ENTER);
-		awaitTexts("#details-title", "twin-7");
-		String target = browser.texts("#details select option").get(1);
-		browser.find("#details select").sendKeys(target);
-		awaitTexts("#details .now", "Runs on " + target);
+		awaitTexts("#process-title", "twin-7");
+		SampleCluster.await(TIMEOUT).until(() -> browser.count("#process select") == 1);
+		String target = browser.texts("#process select option").get(1);
+		browser.find("#process select").sendKeys(target);
+		awaitTexts("#process .now", "Runs on " + target);
 		browser.takeScreenshot("moved");
 		assertThat(browser.problems()).isEmpty();
 	}
@@ -118,11 +119,11 @@ class DashboardE2eTests {
 		awaitTexts("#found-count", "111 processes, the first 12:");
 		browser.takeScreenshot("search");
 		browser.type(Keys.ARROW_DOWN, Keys.ENTER);
-		awaitTexts("#details-title", id);
-		assertThat(browser.find("#details .now").getText()).startsWith("Runs on node-");
+		awaitTexts("#process-title", id);
+		SampleCluster.await(TIMEOUT).until(() -> browser.count("#process .now.active") == 1);
 		browser.takeScreenshot("details");
-		browser.type(Keys.ESCAPE);
-		assertThat(browser.find("#details").isDisplayed()).isFalse();
+		browser.execute("history.back()");
+		SampleCluster.await(TIMEOUT).until(() -> browser.find("#cluster").isDisplayed());
 	}
 
 	private static int top(String selector) {

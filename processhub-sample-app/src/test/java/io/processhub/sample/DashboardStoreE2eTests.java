@@ -85,13 +85,13 @@ class DashboardStoreE2eTests {
 		awaitCount("#stored tbody tr", 50);
 		this.browser.find("#stored [name=prefix]").sendKeys("room-2", Keys.ENTER);
 		awaitCount("#stored tbody tr", 1);
-		this.browser.find("#stored .show").click();
+		this.browser.find("#stored tbody a").click();
+		awaitCount("#process-state pre", 1);
 		SampleCluster.await(TIMEOUT)
-			.untilAsserted(
-					() -> assertThat(this.browser.find("#state pre").getText()).contains("\n    \"<b>ben,\\\"\"\n")
-						.doesNotContain("ann"));
+			.untilAsserted(() -> assertThat(this.browser.find("#process-state pre").getText())
+				.contains("\n    \"<b>ben,\\\"\"\n")
+				.doesNotContain("ann"));
 		this.browser.takeScreenshot("state");
-		this.browser.type(Keys.ESCAPE);
 	}
 
 	private static void awaitAttempts(String outcome, int count) {

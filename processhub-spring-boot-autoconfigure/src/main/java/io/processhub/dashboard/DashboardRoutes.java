@@ -49,7 +49,7 @@ final class DashboardRoutes {
 	 */
 	static final List<String> PARTS = List.of("""
 			actions.js address.js dashboard.css dashboard.js elements.js icon.svg listing.js words.js hubs
-			details.js requests.js search.js process process-report
+			pending.js placement.js process.css process.js search.js steps.js timeline.js process process-report
 			process-journal search search-passivated open-requests stored-state places
 			cells.js columns.js events names move drain undrain
 			charts.js overview.css overview.js load-report

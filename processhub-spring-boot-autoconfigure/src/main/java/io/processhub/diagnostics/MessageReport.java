@@ -27,7 +27,7 @@ public record MessageReport(MessageInfo info, @Nullable String requester, @Nulla
 	 */
 	public enum Status {
 
-		WAITING, RUNNING, DELAYED, RETRYING, PAUSED, STUCK, DEAD
+		WAITING, DELAYED, RETRYING, PAUSED, STUCK, DEAD
 
 	}
 

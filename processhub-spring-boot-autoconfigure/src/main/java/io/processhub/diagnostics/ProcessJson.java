@@ -6,9 +6,11 @@
 package io.processhub.diagnostics;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +54,7 @@ public final class ProcessJson {
 					showContents ? result.content() : null));
 		}
 		json.put("reminders", stored.reminders().stream().map(ProcessJson::reminder).toList());
-		json.put("requests", stored.requests().stream().map(ProcessJson::request).toList());
+		json.put("requests", stored.requests().stream().map((request) -> request(request, report.nodes())).toList());
 		json.put("messages", stored.messages().stream().map(ProcessJson::message).toList());
 		json.put("moreMessages", stored.moreMessages());
 		json.put("warnings", report.warnings());
@@ -92,10 +94,27 @@ public final class ProcessJson {
 				reminder.error());
 	}
 
-	static Map<String, Object> request(RequestSummary request) {
+	static Map<String, Object> request(RequestSummary request, List<HubReport.Node> nodes) {
 		return ReportJson.object("id", request.id(), "name", request.name(), "recipient", request.recipient(), "sentAt",
 				text(request.sentAt()), "ageMillis", request.age().toMillis(), "timeoutReported",
-				request.timeoutReported(), "message", (request.message() != null) ? message(request.message()) : null);
+				request.timeoutReported(), "message",
+				(request.message() != null) ? withAttempt(request.message(), nodes) : null);
+	}
+
+	private static Map<String, Object> withAttempt(MessageReport message, List<HubReport.Node> nodes) {
+		Map<String, Object> json = message(message);
+		MessageInfo info = message.info();
+		for (HubReport.Node node : nodes) {
+			// The number excludes an attempt that has timed out but is still running
+			Stream.ofNullable((node.report() != null) ? node.report().tasks() : null)
+				.flatMap(List::stream)
+				.flatMap((task) -> task.oldest().stream())
+				.filter((attempt) -> attempt.message() == info.id() && attempt.number() > info.attempts())
+				.forEach((attempt) -> json
+					.putAll(Map.of("status", "running", "runningMillis", attempt.duration().toMillis(), "reason",
+							"Attempt %d has been running on %s".formatted(attempt.number(), node.name()))));
+		}
+		return json;
 	}
 
 	private static Map<String, Object> message(MessageReport message) {

@@ -20,7 +20,7 @@ import io.processhub.StoredProcessInfo;
  * @param time when the report was created, by the clock of the hub
  * @param active the process, unless it is passivated or does not exist
  * @param stored the content of the store, or {@code null} if the store could not be read
- * @param nodes the load reports of the nodes
+ * @param nodes the load reports, of which a node may have several
  * @param warnings the reasons why parts of the report are missing
  */
 public record ProcessReport(String id, Instant time, @Nullable ProcessInfo active, @Nullable Stored stored,

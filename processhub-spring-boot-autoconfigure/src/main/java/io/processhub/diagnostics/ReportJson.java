@@ -53,7 +53,7 @@ public final class ReportJson {
 	}
 
 	public static Map<String, Object> ofRequests(List<RequestSummary> requests) {
-		return object("requests", requests.stream().map(ProcessJson::request).toList());
+		return object("requests", requests.stream().map((request) -> ProcessJson.request(request, List.of())).toList());
 	}
 
 	static List<Map<String, Object>> largest(List<Map<String, Object>> objects, String name, int limit) {

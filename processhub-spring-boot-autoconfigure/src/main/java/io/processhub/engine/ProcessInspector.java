@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ import io.processhub.diagnostics.ProcessReport;
 import io.processhub.engine.backlog.MessageInspector;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.supervisor.definition.TaskType;
 
 /**
  * Creates the report of a process from the registry, the store and the load reports of
@@ -35,13 +38,17 @@ final class ProcessInspector implements ProcessInspection {
 
 	private static final Duration STORE_TIMEOUT = Duration.ofSeconds(2);
 
-	private static final Duration NODE_TIMEOUT = Duration.ofMillis(800);
+	private static final Duration NODE_TIMEOUT = Duration.ofMillis(500);
 
 	private final HubParts hub;
 
-	private final Supplier<CompletionStage<List<HubReport.Node>>> nodes;
+	/**
+	 * Collects the attempts of a task, those of all tasks for an empty name, or the load
+	 * of the processes for {@code null}.
+	 */
+	private final Function<@Nullable String, CompletionStage<List<HubReport.Node>>> nodes;
 
-	ProcessInspector(HubParts hub, Supplier<CompletionStage<List<HubReport.Node>>> nodes) {
+	ProcessInspector(HubParts hub, Function<@Nullable String, CompletionStage<List<HubReport.Node>>> nodes) {
 		this.hub = hub;
 		this.nodes = nodes;
 	}
@@ -49,11 +56,29 @@ final class ProcessInspector implements ProcessInspection {
 	@Override
 	public CompletionStage<ProcessReport> inspect(String id) {
 		Assert.hasLength(id, "Name the process to inspect: 'inspect/<id>'");
-		CompletionStage<List<HubReport.Node>> loads = TimeLimit.withTimeout(this.hub.context, this.nodes.get(),
-				NODE_TIMEOUT, List::of);
+		CompletionStage<List<HubReport.Node>> loads = collect(null);
 		return withStoreTimeout(read(id))
-			.handle((stored, failure) -> loads.thenApply((nodes) -> report(id, stored, failure, nodes)))
+			.handle((stored, failure) -> loads.thenCombine(collectAttempts(stored),
+					(nodes, runners) -> report(id, stored, failure,
+							Stream.concat(nodes.stream(), runners.stream()).toList())))
 			.thenCompose(Function.identity());
+	}
+
+	private CompletionStage<List<HubReport.Node>> collectAttempts(ProcessReport.@Nullable Stored stored) {
+		List<String> tasks = Objects.requireNonNullElse(stored, ProcessReport.Stored.NOTHING)
+			.requests()
+			.stream()
+			.filter((request) -> request.message() != null
+					&& request.message().status() == MessageReport.Status.WAITING)
+			.flatMap((request) -> Stream.ofNullable(TaskType.nameOf(request.recipient())))
+			.distinct()
+			.toList();
+		return tasks.isEmpty() ? CompletableFuture.completedStage(List.of())
+				: collect((tasks.size() == 1) ? tasks.get(0) : "");
+	}
+
+	private CompletionStage<List<HubReport.Node>> collect(@Nullable String task) {
+		return TimeLimit.withTimeout(this.hub.context, this.nodes.apply(task), NODE_TIMEOUT, List::of);
 	}
 
 	private ProcessReport report(String id, ProcessReport.@Nullable Stored stored, @Nullable Throwable failure,

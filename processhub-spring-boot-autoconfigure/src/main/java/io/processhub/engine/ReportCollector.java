@@ -179,7 +179,7 @@ final class ReportCollector implements HubDiagnostics {
 
 	@Override
 	public ProcessInspector processes() {
-		return new ProcessInspector(this.hub, this::nodes);
+		return new ProcessInspector(this.hub, (task) -> (task != null) ? askAll(task, TIMEOUT) : nodes());
 	}
 
 }

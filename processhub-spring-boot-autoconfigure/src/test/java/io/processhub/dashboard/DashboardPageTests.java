@@ -43,7 +43,7 @@ class DashboardPageTests {
 		for (Resource file : files()) {
 			size += file.contentLength();
 		}
-		assertThat(size).isBetween(10_000L, 100_000L);
+		assertThat(size).isBetween(10_000L, 160_000L);
 	}
 
 	@ParameterizedTest

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -87,6 +88,16 @@ class ProcessInspectionTests extends AbstractWorkflowTests {
 		ask(REQUESTER, (context) -> context.request(new Item("a")));
 		advance(50);
 		assertThat(message()).contains(entry("status", "dead"), entry("attempts", 3));
+	}
+
+	@Test
+	void runningAttemptIsShownWithItsDuration(@Autowired Jobs jobs) {
+		CompletableFuture<Receipt> result = jobs.nextResult();
+		ask(REQUESTER, (context) -> context.request(new Jobs.Pending("a")));
+		advance(5);
+		Map<String, Object> message = message();
+		result.complete(new Receipt("a"));
+		assertThat(message).contains(entry("status", "running"), entry("runningMillis", 5000L));
 	}
 
 	@Test

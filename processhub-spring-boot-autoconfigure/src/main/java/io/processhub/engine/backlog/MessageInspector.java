@@ -132,7 +132,7 @@ public final class MessageInspector {
 		if (row.status() == MessageStatus.DELAYED) {
 			return (row.attempts() > 0)
 					? new Cause(Status.RETRYING,
-							"Attempt %d has failed, and the next one is not due yet".formatted(row.attempts()))
+							"Attempt %d has failed, and will be retried".formatted(row.attempts()))
 					: new Cause(Status.DELAYED, "The message is not due yet");
 		}
 		return this.notifier.isStuck(row.processId())

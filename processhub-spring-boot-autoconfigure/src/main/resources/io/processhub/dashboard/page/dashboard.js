@@ -1,9 +1,9 @@
 import { navigate, parameters } from "./address.js";
 import { Columns } from "./columns.js";
-import { Details } from "./details.js";
 import { ask, byId, element } from "./elements.js";
 import { DeadLetters } from "./letters.js";
 import { Overview } from "./overview.js";
+import { ProcessPage } from "./process.js";
 import { Search } from "./search.js";
 import { durableMessages, failedReminders, storedProcesses } from "./store.js";
 import { TaskPage } from "./tasks.js";
@@ -16,8 +16,7 @@ const kinds = [["running", /[rRx]/g, "running"], ["passive", /p/gi, "standing by
 	["waiting", /w/gi, "waiting for their node"], ["arrived", /[RPFW]/g, "just arrived"], ["restarted", /x/g, "just restarted"]];
 
 const choice = byId("hub");
-const details = new Details(() => {}, locate, () => columns.open ? columns.targets() : []);
-const open = (process) => details.open(choice.value, process);
+const open = (id) => navigate("process", { id });
 const columns = new Columns(() => choice.value, open);
 const search = new Search(() => choice.value, open, (found) => columns.mark(found));
 const overview = new Overview(() => choice.value, open, () => columns.open);
@@ -79,7 +78,7 @@ function update(picture) {
 	if (picture.events) {
 		tell(picture.events);
 	}
-	details.refresh(choice.value);
+	locate();
 	search.refresh();
 }
 
@@ -133,8 +132,10 @@ function tick() {
 	summarize();
 }
 
-/** Points out the cells of the process that is looked at. */
-async function locate(process) {
+/** Points out the cells of the process that the address of the node view names. */
+async function locate() {
+	const { id } = parameters();
+	const process = page === "cluster" && id && await ask("process", { hub: choice.value, id });
 	const places = process && await ask("places", { hub: choice.value, id: process.id });
 	columns.pin(places ? Object.fromEntries(process.instances.map(({ nodeId }) => [nodeId, places[nodeId]])) : {});
 }
@@ -143,8 +144,8 @@ function register({ open: writable, states }) {
 	const hub = () => choice.value;
 	pages.set("overview", { open: () => overview.show(true), close: () => overview.show(false) });
 	pages.set("tasks", new TaskPage(hub, writable));
-	pages.set("cluster", {});
-	pages.set("process", { open: ({ id }) => open(id), close: () => details.close() });
+	pages.set("cluster", { open: locate, close: () => { byId("tip").hidden = true; } });
+	pages.set("process", new ProcessPage(hub, states, () => writable ? columns.targets() : []));
 	pages.set("stored", storedProcesses(hub));
 	pages.set("messages", durableMessages(hub, writable));
 	pages.set("letters", new DeadLetters(hub, writable));
@@ -170,7 +171,7 @@ function route(known) {
 	tabs.forEach((tab) => tab.setAttribute("aria-current", tab.value === page ? "page" : "false"));
 	document.querySelectorAll("main").forEach((main) => { main.hidden = main.id !== page; });
 	// The lists are not live
-	byId("connection").hidden = byId(page)?.matches(".listing");
+	byId("connection").hidden = byId(page).matches(".listing");
 	pages.get(page).open?.(values);
 }
 

@@ -1,8 +1,9 @@
-// Finds processes by the beginning of their ids, as it is typed
+// Finds active and passivated processes by the beginning of their ids, as it is typed
 
 import { ask, byId, element } from "./elements.js";
 import { processes } from "./words.js";
 
+const SHOWN_MATCHES = 12;
 const field = byId("search");
 const panel = byId("found");
 const list = byId("matches");
@@ -14,17 +15,19 @@ export class Search {
 	#mark;
 	#selected = -1;
 	#shown = null;
+	/** The matching ids in the store, or null if the store could not be searched. */
+	#passivated = [];
 
 	/** Takes what gives the hub, what opens a process, and what marks the cells that were found. */
 	constructor(hub, open, mark) {
 		this.#hub = hub;
 		this.#open = open;
 		this.#mark = mark;
-		field.addEventListener("input", () => this.refresh());
-		field.addEventListener("focus", () => this.refresh());
+		field.addEventListener("input", () => this.#search());
+		field.addEventListener("focus", () => this.#search());
 		field.addEventListener("keydown", (event) => this.#key(event));
 		list.addEventListener("mousedown", (event) => event.preventDefault());
-		list.addEventListener("click", (event) => this.#choose(event.target.closest("li")));
+		list.addEventListener("click", (event) => this.#choose(event.target.closest("li")?.dataset.id));
 		field.addEventListener("blur", () => this.#show(false));
 		document.addEventListener("keydown", (event) => {
 			if (event.key === "/" && !event.target.matches("input, select")) {
@@ -32,6 +35,19 @@ export class Search {
 				field.focus();
 			}
 		});
+	}
+
+	/** Shows the active processes at once, and the passivated ones when the database has responded. */
+	async #search() {
+		const prefix = field.value.trim();
+		this.#passivated = [];
+		this.#select(-1);
+		this.refresh();
+		const ids = prefix === "" ? [] : await ask("search-passivated", { hub: this.#hub(), prefix });
+		if (prefix === field.value.trim()) {
+			this.#passivated = ids;
+			this.refresh();
+		}
 	}
 
 	async refresh() {
@@ -46,9 +62,14 @@ export class Search {
 			return;
 		}
 		this.#mark(found.cells);
-		byId("found-count").textContent = found.count === 0 ? `No id begins with “${prefix}”`
-				: processes(found.count) + (found.count > found.first.length ? `, the first ${found.first.length}:` : "");
-		list.replaceChildren(...found.first.map(([id, node], index) => element("li", { id: `match-${index}`, role: "option", "data-id": id },
+		const ids = this.#passivated;
+		const passivated = (ids ?? []).filter((id) => !found.first.some(([active]) => active === id)).map((id) => [id, "passivated"]);
+		const matches = [...found.first, ...passivated].sort(([one], [other]) => (other === prefix) - (one === prefix)).slice(0, SHOWN_MATCHES);
+		const total = found.count + passivated.length;
+		const summary = total === 0 ? `No ${ids ? "" : "active "}id begins with “${prefix}”`
+				: (passivated.length > 0 && total > matches.length ? "At least " : "") + processes(total) + (total > matches.length ? `, the first ${matches.length}:` : "");
+		byId("found-count").textContent = summary + (ids === null ? " (the store could not be searched)" : "");
+		list.replaceChildren(...matches.map(([id, node], index) => element("li", { id: `match-${index}`, role: "option", "data-id": id },
 				element("span", {}, id), element("small", {}, node))));
 		this.#select(prefix === this.#shown ? this.#selected : -1);
 		this.#shown = prefix;
@@ -67,10 +88,18 @@ export class Search {
 		field.setAttribute("aria-activedescendant", this.#selected < 0 ? "" : `match-${this.#selected}`);
 	}
 
-	#choose(match) {
-		if (match) {
-			this.#show(false);
-			this.#open(match.dataset.id);
+	/** Returns the selected id or else the typed one, which may have messages or a journal even if no process has it. */
+	#chosenId() {
+		const ids = [...list.children].map(({ dataset }) => dataset.id);
+		const typed = field.value.trim();
+		return ids[this.#selected] ?? ids.find((id) => id.toLowerCase() === typed.toLowerCase()) ?? typed;
+	}
+
+	#choose(id) {
+		if (id) {
+			field.value = "";
+			this.refresh();
+			this.#open(id);
 		}
 	}
 
@@ -78,7 +107,7 @@ export class Search {
 		switch (event.key) {
 			case "ArrowDown": this.#select(this.#selected + 1); break;
 			case "ArrowUp": this.#select(this.#selected - 1); break;
-			case "Enter": this.#choose(list.children[Math.max(0, this.#selected)]); break;
+			case "Enter": this.#choose(this.#chosenId()); break;
 			case "Escape": field.value = ""; this.refresh(); break;
 			default: return;
 		}

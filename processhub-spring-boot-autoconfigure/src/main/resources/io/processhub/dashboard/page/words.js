@@ -36,6 +36,18 @@ export function period(millis) {
 	return `${count(Math.floor(millis / size))} ${unit}`;
 }
 
+/** Returns a duration in its two largest units. */
+export function elapsed(millis) {
+	if (millis < 60_000) {
+		return millis < 1000 ? `${Math.round(millis)} ms` : `${Number((millis / 1000).toFixed(1))} s`;
+	}
+	const [[large, largeUnit], [small, smallUnit]] = [[86_400_000, "d"], [3_600_000, "h"], [60_000, "min"], [1000, "s"]].filter(([size]) => millis >= size);
+	const rest = Math.floor(millis % large / small);
+	return `${count(Math.floor(millis / large))} ${largeUnit}${rest > 0 ? ` ${rest} ${smallUnit}` : ""}`;
+}
+
+export const simpleName = (className) => className.replace(/^.*[.$]/, "");
+
 export function ago(then) {
 	const seconds = Math.max(0, Math.round(age(then) / 1000));
 	if (seconds < 60) {
