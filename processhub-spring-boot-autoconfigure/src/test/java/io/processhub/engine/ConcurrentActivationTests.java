@@ -14,11 +14,13 @@ import org.junit.jupiter.api.Test;
 
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
+import io.processhub.state.PersistenceSettings;
 import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.then;
+import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.atMost;
 import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.spy;
@@ -62,6 +64,21 @@ class ConcurrentActivationTests {
 		assertThatCallsShareStatements();
 		assertThat(IDS)
 			.allSatisfy((id) -> assertThat(this.member.hub.lookup(id).orElseThrow().spec().argument()).isEqualTo(id));
+	}
+
+	@Test
+	void processInMemoryStartsWhileStoredOnesWaitForTheStore() {
+		TestCluster mixed = new TestCluster();
+		mixed.durability = Durability.STORE;
+		mixed.onDemand = this.cluster.onDemand;
+		mixed.store = spy(mixed.store);
+		mixed.types = (name) -> List.of(TestCluster.TYPE, "memory");
+		mixed.typeChange = (type) -> type.name().equals(TestCluster.TYPE) ? type
+				: type.withPersistence(PersistenceSettings.NONE).withOnDemand(new OnDemand("m*", null));
+		Member node = mixed.join("m1");
+		willThrow(new IllegalStateException("The database is down")).given(mixed.store).asleep(any(), any());
+		IDS.forEach((id) -> node.hub.call(id, "add"));
+		assertThat(mixed.await(node.hub.<Long>call("m", "add"))).isOne();
 	}
 
 	private void startAll() {

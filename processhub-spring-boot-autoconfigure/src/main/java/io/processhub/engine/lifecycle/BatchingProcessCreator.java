@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -38,7 +39,8 @@ import io.processhub.time.HubScheduler.Cancellable;
 /**
  * Starts processes that receive a message while they do not exist or are passivated.
  * Concurrent starts are combined into a limited number of batches, so that neither the
- * store nor the directory is overloaded.
+ * store nor the directory is overloaded. Each type has its own batches, so that a type
+ * that waits for the store delays no other.
  */
 public final class BatchingProcessCreator implements ProcessCreator {
 
@@ -65,9 +67,7 @@ public final class BatchingProcessCreator implements ProcessCreator {
 
 	private final PassivatedProcesses sleeping;
 
-	private final Queue<PendingStart> waiting = new ArrayDeque<>();
-
-	private int batchesInFlight;
+	private final Map<String, Lane> lanes = new ConcurrentHashMap<>();
 
 	public BatchingProcessCreator(HubContext context, NodeReadiness readiness, SpecReader specs,
 			BiFunction<List<StoredSpec>, Long, CompletionStage<StartResult>> starter, PassivatedProcesses sleeping) {
@@ -87,46 +87,49 @@ public final class BatchingProcessCreator implements ProcessCreator {
 			return CompletableFuture.failedStage(ex);
 		}
 		PendingStart pending = new PendingStart(spec, new CompletableFuture<>());
-		synchronized (this) {
-			this.waiting.add(pending);
+		// Types that this node lacks share a lane, because a caller can invent any name
+		Lane lane = this.lanes.computeIfAbsent(this.context.types().containsKey(spec.type()) ? spec.type() : "",
+				(type) -> new Lane());
+		synchronized (lane) {
+			lane.waiting.add(pending);
 		}
-		startNext();
+		startNext(lane);
 		return pending.done();
 	}
 
-	private void startNext() {
+	private void startNext(Lane lane) {
 		Map<String, PendingStart> batch = new LinkedHashMap<>();
-		synchronized (this) {
-			if (this.batchesInFlight >= MAX_BATCHES) {
+		synchronized (lane) {
+			if (lane.batchesInFlight >= MAX_BATCHES) {
 				return;
 			}
-			while (!this.waiting.isEmpty() && batch.size() < BATCH
-					&& !batch.containsKey(this.waiting.element().spec().id())) {
-				PendingStart next = this.waiting.remove();
+			while (!lane.waiting.isEmpty() && batch.size() < BATCH
+					&& !batch.containsKey(lane.waiting.element().spec().id())) {
+				PendingStart next = lane.waiting.remove();
 				batch.put(next.spec().id(), next);
 			}
 			if (batch.isEmpty()) {
 				return;
 			}
-			this.batchesInFlight++;
+			lane.batchesInFlight++;
 		}
 		AtomicBoolean released = new AtomicBoolean();
-		Cancellable slow = this.context.later(SLOW_BATCH_THRESHOLD, () -> releaseBatch(released));
+		Cancellable slow = this.context.later(SLOW_BATCH_THRESHOLD, () -> releaseBatch(lane, released));
 		start(batch).whenComplete((started, failure) -> {
 			slow.cancel();
 			if (failure != null) {
 				batch.values().forEach((pending) -> pending.done().completeExceptionally(FailureCode.unwrap(failure)));
 			}
-			releaseBatch(released);
+			releaseBatch(lane, released);
 		});
 	}
 
-	private void releaseBatch(AtomicBoolean released) {
+	private void releaseBatch(Lane lane, AtomicBoolean released) {
 		if (released.compareAndSet(false, true)) {
-			synchronized (this) {
-				this.batchesInFlight--;
+			synchronized (lane) {
+				lane.batchesInFlight--;
 			}
-			startNext();
+			startNext(lane);
 		}
 	}
 
@@ -197,6 +200,17 @@ public final class BatchingProcessCreator implements ProcessCreator {
 	 * reports its outcome.
 	 */
 	private record PendingStart(ProcessSpec spec, CompletableFuture<@Nullable Void> done) {
+	}
+
+	/**
+	 * The starts of one type. Guarded by its own monitor.
+	 */
+	private static final class Lane {
+
+		private final Queue<PendingStart> waiting = new ArrayDeque<>();
+
+		private int batchesInFlight;
+
 	}
 
 }
