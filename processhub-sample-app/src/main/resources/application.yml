@@ -13,6 +13,12 @@ spring:
       request-timeout: 2m
     problemdetails:
       enabled: true
+  sql:
+    init:
+      mode: always
+      schema-locations: classpath:orders.sql
+      # If two nodes create the table at the same time, PostgreSQL fails one of them despite IF NOT EXISTS.
+      continue-on-error: true
 server:
   # The API has no authentication, so only this machine sees it unless you say otherwise.
   address: 127.0.0.1
@@ -32,8 +38,11 @@ processhub:
     type: jdbc
     jdbc:
       initialize-schema: always
+  # Every viewer may read state, pause tasks and drain nodes. In production, restrict access with Spring Security.
+  show-states: true
   dashboard:
     enabled: true
+    read-only: false
   # Thousands of devices have timers: run with the profile "tracing" to see what they do.
   observations:
     enabled: false

@@ -10,8 +10,8 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 
 /**
- * Entry point of the sample application: a fleet of device twins, spread over all
- * instances of the application. Start it several times, and the instances find each
+ * Entry point of the sample application: orders and a fleet of device twins, spread over
+ * all instances of the application. Start it several times, and the instances find each
  * other.
  *
  * @since 0.1.0

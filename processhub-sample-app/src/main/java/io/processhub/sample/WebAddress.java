@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Takes the next free port, unless {@code server.port} says which, so that further nodes
- * start with the same command. Says where the dashboard is.
+ * start with the same command. Logs the addresses of the orders and the dashboard.
  */
 @Component
 class WebAddress implements WebServerFactoryCustomizer<ConfigurableWebServerFactory> {
@@ -60,7 +60,11 @@ class WebAddress implements WebServerFactoryCustomizer<ConfigurableWebServerFact
 
 	@EventListener
 	void started(WebServerInitializedEvent event) {
-		logger.info("The dashboard is at http://localhost:%d/processhub".formatted(event.getWebServer().getPort()));
+		String address = "http://localhost:" + event.getWebServer().getPort();
+		if (this.environment.matchesProfiles("!memory")) {
+			logger.info("Place an order at " + address + "/orders.html");
+		}
+		logger.info("The dashboard is at " + address + "/processhub");
 	}
 
 }

@@ -34,9 +34,8 @@ class DashboardOverviewE2eTests {
 
 	@RegisterExtension
 	static final SampleCluster cluster = new SampleCluster("400m", "--processhub.node-name={name}",
-			"--sample.replay.enabled=false", "--processhub.dashboard.read-only=false",
-			"--processhub.executor.worker-threads=16", "--processhub.messages.retry.max-attempts=1",
-			"--spring.main.sources=" + ShopController.class.getName())
+			"--sample.replay.enabled=false", "--processhub.executor.worker-threads=16",
+			"--processhub.messages.retry.max-attempts=1", "--spring.main.sources=" + ShopController.class.getName())
 		.withDatabase();
 
 	@TempDir
@@ -58,7 +57,7 @@ class DashboardOverviewE2eTests {
 
 		nodes.forEach((node) -> node.post("/shop/outage").expect(HttpStatus.OK));
 		shown.post("/shop/orders").expect(HttpStatus.OK);
-		awaitText("#verdict .critical", "order ShopController.Order.pay", "timed out in the last minute",
+		awaitText("#verdict .critical", "purchase ShopController.Order.pay", "timed out in the last minute",
 				"On node-1 and node-2, 100 handlers have been running");
 		awaitText("#handlers", "OrderProcess.chargeCard(ShopController.java:");
 		await(() -> assertThat(busyThreadsOfOrders()).isEqualTo(100));
@@ -80,7 +79,7 @@ class DashboardOverviewE2eTests {
 	}
 
 	private int busyThreadsOfOrders() {
-		return Pattern.compile("order (\\d+)")
+		return Pattern.compile("purchase (\\d+)")
 			.matcher(String.join("\n", this.browser.texts("#load")))
 			.results()
 			.mapToInt((match) -> Integer.parseInt(match.group(1)))

@@ -10,6 +10,8 @@ import java.time.LocalDateTime;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.ComponentScan.Filter;
+import org.springframework.context.annotation.FilterType;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
@@ -26,7 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link DeviceTwin} as a process of a hub.
  */
-@ProcessHubTest(properties = { "sample.replay.enabled=false", "sample.device.tick=5s", "sample.device.drain=2" })
+@ProcessHubTest(properties = { "sample.replay.enabled=false", "sample.device.tick=5s", "sample.device.drain=2" },
+		excludeFilters = @Filter(type = FilterType.REGEX, pattern = ".*\\.orders\\..*"))
 @EnableConfigurationProperties(SampleProperties.class)
 @Import(LiveProcesses.class)
 class DeviceTwinHubTests {

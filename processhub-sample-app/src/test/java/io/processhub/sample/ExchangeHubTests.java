@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.ComponentScan.Filter;
+import org.springframework.context.annotation.FilterType;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Import;
 
@@ -29,7 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link Exchange} as a process of a hub.
  */
 @Tag("integration")
-@ProcessHubTest(properties = "sample.replay.enabled=false")
+@ProcessHubTest(properties = "sample.replay.enabled=false",
+		excludeFilters = @Filter(type = FilterType.REGEX, pattern = ".*\\.orders\\..*"))
 @EnableConfigurationProperties(SampleProperties.class)
 @Import(LiveProcesses.class)
 class ExchangeHubTests {

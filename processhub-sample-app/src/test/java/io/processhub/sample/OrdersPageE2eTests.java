@@ -29,7 +29,7 @@ class OrdersPageE2eTests {
 
 	@RegisterExtension
 	static final SampleCluster cluster = new SampleCluster("400m", "--processhub.node-name={name}",
-			"--sample.replay.enabled=false", "--spring.profiles.active=orders")
+			"--sample.replay.enabled=false")
 		.withDatabase();
 
 	@AutoClose

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.ComponentScan.Filter;
+import org.springframework.context.annotation.FilterType;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpStatus;
@@ -27,7 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link Room} as a process of a hub.
  */
 @Tag("integration")
-@ProcessHubTest(properties = "sample.replay.enabled=false")
+@ProcessHubTest(properties = "sample.replay.enabled=false",
+		excludeFilters = @Filter(type = FilterType.REGEX, pattern = ".*\\.orders\\..*"))
 @EnableConfigurationProperties(SampleProperties.class)
 @Import(LiveProcesses.class)
 class RoomHubTests {

@@ -53,7 +53,7 @@ public class ShopController implements DisposableBean {
 			int visit = this.visits.incrementAndGet();
 			this.hub.client(Cart.class, "cart-" + visit % 20).add("book");
 			if (visit % 5 == 0) {
-				this.hub.client(Order.class, "order-" + visit / 5 % 100).pay();
+				this.hub.client(Order.class, "purchase-" + visit / 5 % 100).pay();
 			}
 		}, 0, 25, TimeUnit.MILLISECONDS);
 	}
@@ -65,7 +65,7 @@ public class ShopController implements DisposableBean {
 
 	@PostMapping("/orders")
 	void payOrders() {
-		IntStream.range(0, 100).forEach((index) -> this.hub.client(Order.class, "order-" + index).pay());
+		IntStream.range(0, 100).forEach((index) -> this.hub.client(Order.class, "purchase-" + index).pay());
 	}
 
 	@PostMapping("/receipts")
@@ -121,7 +121,7 @@ public class ShopController implements DisposableBean {
 
 	}
 
-	@HubProcess(value = "order", onDemand = "order-*")
+	@HubProcess(value = "purchase", onDemand = "purchase-*")
 	static class OrderProcess implements Order {
 
 		@Override

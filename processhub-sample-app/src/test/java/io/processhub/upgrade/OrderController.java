@@ -22,7 +22,7 @@ import io.processhub.SendOptions;
  * Adds orders to the sample application of any release, so this package only uses the API
  * of the last one.
  */
-@RestController
+@RestController("upgradeOrderController")
 @RequestMapping("/orders/{id}")
 @Import({ OrderProcess.Moved.class, OrderProcess.Stored.class, OrderProcess.Archived.class })
 public class OrderController {

@@ -6,7 +6,6 @@
 package io.processhub.sample.orders;
 
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import org.springframework.context.annotation.Profile;
@@ -28,7 +27,7 @@ import io.processhub.sample.orders.WarehouseProcess.GetStock;
  */
 @RestController
 @RequestMapping("/api/orders")
-@Profile("orders")
+@Profile("!memory")
 class OrderController {
 
 	private final ProcessHubOperations hub;
@@ -47,7 +46,7 @@ class OrderController {
 		if (items < 1) {
 			throw new ResponseStatusException(HttpStatus.BAD_REQUEST, "'items' must be 1 or more");
 		}
-		String id = "order-" + UUID.randomUUID();
+		String id = "order-" + this.rows.nextNumber();
 		return this.hub.call(id, new Basket(items, card)).thenApply((reply) -> new Placed(id));
 	}
 

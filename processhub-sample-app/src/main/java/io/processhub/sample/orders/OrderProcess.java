@@ -24,13 +24,20 @@ import io.processhub.sample.orders.WarehouseProcess.Release;
 import io.processhub.sample.orders.WarehouseProcess.Reserve;
 
 /**
- * A saga that reserves stock and charges a card, and compensates if the charge fails.
+ * A saga that reserves stock and charges a card, and compensates if the charge fails. The
+ * idle time is unusually short, so that you can watch a waiting order being passivated.
  */
-@HubProcess(value = "order", onDemand = "order-*", durable = Durability.STORE, idle = "1m", expireAfter = "1d")
-@Profile("orders")
+@HubProcess(value = "order", onDemand = "order-*", durable = Durability.STORE, atomic = true, idle = "5s",
+		expireAfter = "1d")
+@Profile("!memory")
 class OrderProcess {
 
-	private static final Duration CHARGE_TIMEOUT = Duration.ofSeconds(30);
+	private static final Duration CHARGE_TIMEOUT = Duration.ofMinutes(10);
+
+	/**
+	 * The hanging card demonstrates the timeout, which should not take ten minutes.
+	 */
+	private static final Duration HANGING_CHARGE_TIMEOUT = Duration.ofSeconds(30);
 
 	@ProcessState
 	private Status status = Status.NEW;
@@ -49,16 +56,20 @@ class OrderProcess {
 
 	@OnReply
 	void reserved(Reserve request, boolean inStock, ProcessContext context) {
-		this.status = inStock ? Status.CHARGING : Status.SOLD_OUT;
-		if (inStock) {
-			context.request(new Charge(context.id(), this.basket.card()), CHARGE_TIMEOUT);
+		if (!inStock) {
+			finish(Status.SOLD_OUT, context);
+			return;
 		}
+		this.status = Status.CHARGING;
+		Card card = this.basket.card();
+		context.request(new Charge(context.id(), card),
+				(card == Card.HANGING) ? HANGING_CHARGE_TIMEOUT : CHARGE_TIMEOUT);
 	}
 
 	@OnReply
 	void charged(Charge request, ProcessContext context) {
 		if (this.status == Status.CHARGING) {
-			this.status = Status.PAID;
+			finish(Status.PAID, context);
 		}
 		else {
 			// The charge has succeeded after its timeout cancelled the order
@@ -68,12 +79,17 @@ class OrderProcess {
 
 	@OnFailure
 	void chargeFailed(Charge request, RequestFailure failure, ProcessContext context) {
-		this.status = failure.isCausedBy(CardDeclinedException.class) ? Status.DECLINED : Status.CANCELLED;
+		finish(failure.isCausedBy(CardDeclinedException.class) ? Status.DECLINED : Status.CANCELLED, context);
 		context.request(WarehouseProcess.ID, new Release(this.basket.items()));
 		if (this.status == Status.CANCELLED) {
 			// Only a refusal proves that the card has not been charged
 			context.request(new Refund(request.order()));
 		}
+	}
+
+	private void finish(Status outcome, ProcessContext context) {
+		this.status = outcome;
+		context.complete(outcome);
 	}
 
 	Status status() {

@@ -18,7 +18,7 @@ import io.processhub.sample.orders.OrderProcess.Status;
  * Keeps a row for each order, so that listing the orders does not activate them.
  */
 @Component
-@Profile("orders")
+@Profile("!memory")
 class OrderRows implements StateProjection<OrderProcess> {
 
 	private final JdbcClient jdbc;
@@ -40,6 +40,10 @@ class OrderRows implements StateProjection<OrderProcess> {
 	@Override
 	public void remove(String id) {
 		this.jdbc.sql("DELETE FROM SAMPLE_ORDER WHERE ID = ?").param(id).update();
+	}
+
+	long nextNumber() {
+		return this.jdbc.sql("SELECT NEXTVAL('SAMPLE_ORDER_NUMBER')").query(Long.class).single();
 	}
 
 	List<Row> latest() {

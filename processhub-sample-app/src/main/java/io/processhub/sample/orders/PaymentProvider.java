@@ -5,10 +5,10 @@
 
 package io.processhub.sample.orders;
 
+import java.io.IOException;
+import java.net.ConnectException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -16,39 +16,59 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
+import io.processhub.ProcessHubOperations;
+import io.processhub.sample.orders.OutageProcess.IsDown;
+
 /**
  * Simulates a payment provider that is slow, fails and declines. A real provider would
  * use the idempotency key to charge only once.
  */
 @Component
-@Profile("orders")
+@Profile("!memory")
 class PaymentProvider {
 
 	private static final Log logger = LogFactory.getLog(PaymentProvider.class);
 
 	static final Duration HANG = Duration.ofSeconds(90);
 
-	CompletableFuture<Void> charge(String order, Card card, String idempotencyKey, int attempt) {
-		return after((card == Card.HANGING) ? HANG : latency()).thenRun(() -> {
-			if (card == Card.DECLINED) {
-				throw new CardDeclinedException();
-			}
-			if (card == Card.FLAKY && attempt < 3) {
-				throw new IllegalStateException("The payment provider is unavailable");
-			}
-			logger.debug("Charged " + order + " with the idempotency key " + idempotencyKey);
-		});
+	private final ProcessHubOperations hub;
+
+	PaymentProvider(ProcessHubOperations hub) {
+		this.hub = hub;
+	}
+
+	void charge(String order, Card card, String idempotencyKey, int attempt) throws IOException, InterruptedException {
+		connect();
+		awaitResponse((card == Card.HANGING) ? HANG : latency());
+		if (card == Card.DECLINED) {
+			throw new CardDeclinedException();
+		}
+		if (card == Card.FLAKY && attempt < 3) {
+			throw new IOException("The payment provider has closed the connection");
+		}
+		logger.debug("Charged " + order + " with the idempotency key " + idempotencyKey);
 	}
 
 	/**
 	 * Refund whatever has been charged for an order. Repeating a refund has no effect.
 	 */
-	CompletableFuture<Void> refund(String order) {
-		return after(latency()).thenRun(() -> logger.debug("Refunded " + order));
+	void refund(String order) throws IOException, InterruptedException {
+		connect();
+		awaitResponse(latency());
+		logger.debug("Refunded " + order);
 	}
 
-	CompletableFuture<Void> after(Duration delay) {
-		return new CompletableFuture<Void>().completeOnTimeout(null, delay.toMillis(), TimeUnit.MILLISECONDS);
+	private void connect() throws ConnectException {
+		if (this.hub.<Boolean>call(OutageProcess.ID, new IsDown()).join()) {
+			throw new ConnectException("The payment provider is down");
+		}
+	}
+
+	/**
+	 * Block like an HTTP client, so that the dashboard has a stack trace to show.
+	 */
+	void awaitResponse(Duration delay) throws InterruptedException {
+		Thread.sleep(delay.toMillis());
 	}
 
 	private static Duration latency() {

@@ -5,7 +5,7 @@
 
 package io.processhub.sample.orders;
 
-import java.util.concurrent.CompletableFuture;
+import java.io.IOException;
 
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -19,7 +19,7 @@ import io.processhub.sample.orders.PaymentProvider.CardDeclinedException;
  * The tasks that call the payment provider. Their limits apply to the whole cluster.
  */
 @Component
-@Profile("orders")
+@Profile("!memory")
 class Payments {
 
 	private final PaymentProvider provider;
@@ -29,14 +29,15 @@ class Payments {
 	}
 
 	@HubTask(name = "charge", concurrency = "8")
-	@Redelivery(maxAttempts = 5, initialDelay = "1s", noRetryFor = CardDeclinedException.class)
-	CompletableFuture<Void> charge(Charge charge, TaskContext task) {
-		return this.provider.charge(charge.order(), charge.card(), task.idempotencyKey(), task.attempt());
+	@Redelivery(maxAttempts = 60, initialDelay = "1s", maxDelay = "15s", noRetryFor = CardDeclinedException.class)
+	void charge(Charge charge, TaskContext task) throws IOException, InterruptedException {
+		this.provider.charge(charge.order(), charge.card(), task.idempotencyKey(), task.attempt());
 	}
 
 	@HubTask(name = "refund", rate = "5/s")
-	CompletableFuture<Void> refund(Refund refund) {
-		return this.provider.refund(refund.order());
+	@Redelivery(maxAttempts = 5, initialDelay = "1s")
+	void refund(Refund refund) throws IOException, InterruptedException {
+		this.provider.refund(refund.order());
 	}
 
 	record Charge(String order, Card card) {

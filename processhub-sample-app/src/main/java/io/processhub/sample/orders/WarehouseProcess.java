@@ -15,8 +15,8 @@ import io.processhub.annotation.ProcessState;
 /**
  * Keeps the stock. Each request changes the stock exactly once.
  */
-@HubProcess(value = "warehouse", onDemand = "warehouse-*", durable = Durability.STORE)
-@Profile("orders")
+@HubProcess(value = "warehouse", onDemand = "warehouse-*", durable = Durability.STORE, atomic = true)
+@Profile("!memory")
 class WarehouseProcess {
 
 	static final String ID = "warehouse-1";

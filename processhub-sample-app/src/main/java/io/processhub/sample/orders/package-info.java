@@ -4,7 +4,7 @@
  */
 
 /**
- * An order saga, which is enabled by the profile {@code orders}.
+ * An order saga. The saga needs a database, so the profile {@code memory} leaves it out.
  */
 @NullMarked
 package io.processhub.sample.orders;

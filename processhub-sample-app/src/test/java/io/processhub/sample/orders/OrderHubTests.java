@@ -5,6 +5,7 @@
 
 package io.processhub.sample.orders;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +21,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
-import org.springframework.test.context.ActiveProfiles;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.process.StateProjection;
 import io.processhub.sample.orders.OrderProcess.Basket;
 import io.processhub.sample.orders.OrderProcess.Status;
+import io.processhub.sample.orders.OutageProcess.SetDown;
 import io.processhub.sample.orders.WarehouseProcess.GetStock;
 import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTest;
@@ -39,9 +40,8 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("integration")
 @ProcessHubTest(useDefaultFilters = false, verifySerialization = true)
-@ActiveProfiles("orders")
-@Import({ OrderProcess.class, WarehouseProcess.class, Payments.class, OrderHubTests.ManualProvider.class,
-		OrderHubTests.Statuses.class })
+@Import({ OrderProcess.class, WarehouseProcess.class, OutageProcess.class, Payments.class,
+		OrderHubTests.ManualProvider.class, OrderHubTests.Statuses.class })
 class OrderHubTests {
 
 	@Autowired
@@ -90,6 +90,28 @@ class OrderHubTests {
 		assertThat(this.provider.refunds).containsExactly("order-1", "order-1");
 	}
 
+	@Test
+	void orderWaitsDuringAnOutageAndIsPaidAfterTheRepair() {
+		this.hub.call(OutageProcess.ID, new SetDown(true)).join();
+		this.hub.call("order-1", new Basket(3, Card.VALID)).join();
+		this.time.advance(Duration.ofMinutes(9));
+		assertOutcome(Status.CHARGING, 3);
+		this.hub.call(OutageProcess.ID, new SetDown(false)).join();
+		this.time.advance(Duration.ofSeconds(20));
+		assertOutcome(Status.PAID, 3);
+		assertThat(this.hub.reference("order-1").result(Status.class, Duration.ofSeconds(1)))
+			.succeedsWithin(Duration.ofSeconds(10))
+			.isEqualTo(Status.PAID);
+	}
+
+	@Test
+	void orderReleasesItsStockAfterAnOutageOfTenMinutes() {
+		this.hub.call(OutageProcess.ID, new SetDown(true)).join();
+		this.hub.call("order-1", new Basket(3, Card.VALID)).join();
+		this.time.advance(Duration.ofSeconds(605));
+		assertOutcome(Status.CANCELLED, 0);
+	}
+
 	private void assertOutcome(Status status, int sold) {
 		assertThat(this.statuses.byId).containsEntry("order-1", status);
 		assertThat(this.hub.<Integer>call(WarehouseProcess.ID, new GetStock()).join())
@@ -102,15 +124,21 @@ class OrderHubTests {
 
 		final CompletableFuture<Void> endOfHang = new CompletableFuture<>();
 
-		@Override
-		CompletableFuture<Void> refund(String order) {
-			this.refunds.add(order);
-			return super.refund(order);
+		ManualProvider(ProcessHubOperations hub) {
+			super(hub);
 		}
 
 		@Override
-		CompletableFuture<Void> after(Duration delay) {
-			return delay.equals(HANG) ? this.endOfHang : CompletableFuture.completedFuture(null);
+		void refund(String order) throws IOException, InterruptedException {
+			super.refund(order);
+			this.refunds.add(order);
+		}
+
+		@Override
+		void awaitResponse(Duration delay) {
+			if (delay.equals(HANG)) {
+				this.endOfHang.join();
+			}
 		}
 
 	}
