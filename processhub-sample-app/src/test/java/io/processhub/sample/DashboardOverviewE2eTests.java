@@ -11,8 +11,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.StaleElementReferenceException;
@@ -24,10 +28,11 @@ import io.processhub.shop.ShopController;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the first page of the dashboard names what is wrong on any node.
+ * Tests that the dashboard names what is wrong on any node.
  */
 @Tag("browser")
 @Tag("slow")
+@TestMethodOrder(OrderAnnotation.class)
 class DashboardOverviewE2eTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -44,10 +49,31 @@ class DashboardOverviewE2eTests {
 	@AutoClose
 	private final Browser browser = Browser.start();
 
-	@Test
-	void hangingProviderIsNamedWhileOtherTypesAreServed() {
+	@BeforeEach
+	void startNodes() {
 		cluster.use(() -> UnpackedSample.present().withPackageOf(ShopController.class, classes));
 		cluster.ensureNodes(2);
+	}
+
+	/**
+	 * Runs first, because the customers of the other test keep the nodes busy.
+	 */
+	@Test
+	@Order(1)
+	void passivatedOrderShowsWhyItWaitsAndIsPaidOnceItsTaskResumes() {
+		DelayedOrderScenario scenario = new DelayedOrderScenario(this.browser, cluster.node(0), cluster.node(1));
+		scenario.placeOrderDuringOutage();
+		scenario.findCauseInTwoClicks();
+		scenario.pauseCharges();
+		scenario.repairProvider();
+		scenario.assertThatNewOrderWaits();
+		scenario.resumeCharges();
+		scenario.assertThatOrdersArePaid();
+		assertThat(this.browser.problems()).isEmpty();
+	}
+
+	@Test
+	void hangingProviderIsNamedWhileOtherTypesAreServed() {
 		List<SampleNode> nodes = List.of(cluster.node(0), cluster.node(1));
 		SampleNode shown = nodes.get(0);
 		nodes.get(1).post("/shop/customers").expect(HttpStatus.OK);

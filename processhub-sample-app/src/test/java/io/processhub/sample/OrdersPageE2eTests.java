@@ -55,21 +55,24 @@ class OrdersPageE2eTests {
 		this.browser.takeScreenshot("orders");
 
 		SampleCluster.await(TIMEOUT).untilAsserted(() -> this.browser.find("#orders a").click());
-		awaitText("#details .open-requests", "Payments.Charge", "processhub.task:charge:", "timed out");
+		awaitText("#process-requests", "Payments.Charge", "task charge", "timed out");
 		this.browser.takeScreenshot("open-requests");
-		String id = (String) this.browser.execute("return document.getElementById('details-title').textContent");
+		String id = this.browser.find("#process-title").getText();
 		assertThat(other.get("/actuator/processhub/default/requests/" + id).body())
 			.contains("\"timeoutReported\":true");
 
 		this.browser.open(other.address() + "/processhub#page=stored", "dark");
 		awaitText("#stored", id);
-		this.browser.find("#stored .list[aria-label$='" + id + "']").click();
-		awaitText("#state", "Payments.Charge");
+		this.browser.find("#stored a[href$='" + id + "']").click();
+		awaitText("#process-requests", "Payments.Charge");
 		this.browser.takeScreenshot("stored-requests");
 
 		this.browser.open(other.address() + "/processhub", "light");
 		awaitText("#task-summary", "charge 1 0 0 0", "refund 0 0 0 0");
 		this.browser.takeScreenshot("tasks");
+		this.browser.find("nav [value=tasks]").click();
+		awaitText("#tasks [data-task=charge]", id, "PaymentProvider.awaitResponse");
+		this.browser.takeScreenshot("task-running");
 		assertThat(this.browser.problems()).isEmpty();
 	}
 

@@ -28,7 +28,7 @@ import io.processhub.sample.orders.WarehouseProcess.Reserve;
  * idle time is unusually short, so that you can watch a waiting order being passivated.
  */
 @HubProcess(value = "order", onDemand = "order-*", durable = Durability.STORE, atomic = true, idle = "5s",
-		expireAfter = "1d")
+		expireAfter = "1d", journal = "1d", journalContents = true)
 @Profile("!memory")
 class OrderProcess {
 
