@@ -48,6 +48,8 @@ final class DelayedOrderScenario {
 		click("#matches [data-id='order-1']");
 		awaitText("#process-requests", "Charge", "The payment provider is down");
 		awaitText("#process .now", "Passivated");
+		awaitText("#timeline", "Reserve", "Charge", "ConnectException");
+		// The README shows this screenshot as docs/images/dashboard-timeline.png
 		this.browser.takeScreenshot("order-delayed");
 	}
 
