@@ -306,6 +306,22 @@ class WorkflowDatabaseTests {
 			assertThat(ledger(this.name)).containsExactly("attempt 1");
 		}
 
+		@Test
+		void taskThatCatchesAnSqlErrorFailsWithTheCauseAndTheRemedy() {
+			assumeTrue(this.setup.isPostgresql());
+			this.steps.on(this.name,
+					(run) -> assertThatThrownBy(() -> this.cluster.bean(JdbcTemplate.class).execute("SELECT 1 / 0")));
+			startOnFirstNode(queueOf(new Booking(this.name)));
+			this.hub.submit(new Booking(this.name)).join();
+			MessageInfo failed = await().atMost(DatabaseCluster.TIMEOUT)
+				.until(() -> this.hub.messages(MessageQuery.of(MessageStatus.FAILED)).join().items(),
+						(items) -> !items.isEmpty())
+				.get(0);
+			this.hub.dropMessage(failed.id()).join();
+			assertThat(failed.error()).contains("has caught", "division by zero", "Let the exception")
+				.doesNotContain("PROCESSHUB_MESSAGE");
+		}
+
 		private void failFirstAttempt(Exception exception) {
 			this.steps.on(this.name, (run) -> {
 				write("attempt " + run.attempt());

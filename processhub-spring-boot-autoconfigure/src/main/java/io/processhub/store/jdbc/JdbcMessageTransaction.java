@@ -5,6 +5,7 @@
 
 package io.processhub.store.jdbc;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -13,12 +14,15 @@ import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
 
+import io.processhub.logging.ErrorText;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
@@ -28,6 +32,11 @@ import io.processhub.store.NewMessage;
  * durable message.
  */
 final class JdbcMessageTransaction implements MessageTransaction {
+
+	/**
+	 * The SQL state with which PostgreSQL rejects each statement that follows an error.
+	 */
+	private static final String IN_FAILED_TRANSACTION = "25P02";
 
 	private final DataSource bound;
 
@@ -125,8 +134,22 @@ final class JdbcMessageTransaction implements MessageTransaction {
 	public @Nullable CompletionStage<Boolean> complete(String hub, CompletedMessage message) {
 		TransactionWatch watch = TransactionWatch.of(this.bound, this.markers);
 		watch.beforeWrite();
-		return this.joined.byIndex(this.jdbc, () -> this.rows.complete(this.jdbc, hub, List.of(message), true).get(0))
-				? watch.end() : null;
+		try {
+			return this.joined.byIndex(this.jdbc,
+					() -> this.rows.complete(this.jdbc, hub, List.of(message), true).get(0)) ? watch.end() : null;
+		}
+		catch (UncategorizedSQLException ex) {
+			if (ex.getCause() instanceof SQLException error && IN_FAILED_TRANSACTION.equals(error.getSQLState())) {
+				// The driver attaches the original error as the root cause
+				throw new UnexpectedRollbackException(
+						("The transaction cannot commit, because the task has caught an SQL error after which the database "
+								+ "accepts no further statements. Let the exception propagate, or run the statement in a NESTED or "
+								+ "REQUIRES_NEW transaction. The error was: %s")
+							.formatted(ErrorText.rootMessage(error)),
+						error);
+			}
+			throw ex;
+		}
 	}
 
 	@Override
