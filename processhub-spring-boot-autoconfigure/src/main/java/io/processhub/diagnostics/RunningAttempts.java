@@ -38,7 +38,7 @@ public record RunningAttempts(String task, String type, int count, int hung, Lis
 	}
 
 	/**
-	 * One attempt of a task.
+	 * A running attempt of a task.
 	 *
 	 * @param message the id of the durable message
 	 * @param key the key of the queue, which is empty if the task has only one queue

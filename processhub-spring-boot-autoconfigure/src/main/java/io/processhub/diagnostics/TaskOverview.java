@@ -120,16 +120,17 @@ public record TaskOverview(String selected, HubReport report, Map<String, String
 	 * A task that is due or delayed.
 	 *
 	 * @param key the key of its queue
+	 * @param requester the id of the process that waits for the reply, if any
 	 * @param message its durable message
 	 */
-	public record Queued(String key, MessageInfo message) {
+	public record Queued(String key, @Nullable String requester, MessageInfo message) {
 
 		private Map<String, Object> toJson() {
 			Backlog.Key group = Backlog.Key.of(this.message);
-			return ReportJson.object("id", String.valueOf(this.message.id()), "key", this.key, "status",
-					(group != null) ? group.status().label() : "delayed", "sentAt", this.message.sentAt().toString(),
-					"dueAt", Objects.toString(this.message.dueAt(), null), "attempts", this.message.attempts(), "error",
-					this.message.error());
+			return ReportJson.object("id", String.valueOf(this.message.id()), "key", this.key, "requester",
+					this.requester, "status", (group != null) ? group.status().label() : "delayed", "sentAt",
+					this.message.sentAt().toString(), "dueAt", Objects.toString(this.message.dueAt(), null), "attempts",
+					this.message.attempts(), "error", this.message.error());
 		}
 
 	}

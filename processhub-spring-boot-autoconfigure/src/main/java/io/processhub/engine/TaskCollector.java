@@ -17,9 +17,12 @@ import java.util.stream.Stream;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
+import io.processhub.diagnostics.Backlog;
+import io.processhub.diagnostics.HubReport;
 import io.processhub.diagnostics.TaskOverview;
 import io.processhub.diagnostics.TaskOverview.Queued;
 import io.processhub.diagnostics.TaskOverview.Stored;
+import io.processhub.engine.messages.MessageOrigins;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.store.MessageStore;
@@ -33,6 +36,8 @@ record TaskCollector(HubParts hub) {
 
 	private static final Duration TIMEOUT = Duration.ofMillis(750);
 
+	private static final Duration MAX_COUNT_AGE = Duration.ofMinutes(1);
+
 	/**
 	 * The number of due tasks, and of delayed tasks, that are read for the selected task.
 	 */
@@ -45,7 +50,17 @@ record TaskCollector(HubParts hub) {
 		CompletionStage<Optional<Stored>> stored = (durable != null) ? read(durable.table(), names, selected)
 				: CompletableFuture.completedStage(Optional.empty());
 		return this.hub.collector.reportOfTasks(selected, TIMEOUT)
-			.thenCombine(stored, (report, read) -> new TaskOverview(selected, report, names, read.orElse(null)));
+			.thenCombine(stored,
+					(report, read) -> new TaskOverview(selected, withoutStaleCount(report), names, read.orElse(null)));
+	}
+
+	/**
+	 * A report falls back on the previous count if counting is slow, and that count may
+	 * be hours old.
+	 */
+	private HubReport withoutStaleCount(HubReport report) {
+		return (this.hub.durable != null && this.hub.durable.groups().isLastOlderThan(MAX_COUNT_AGE))
+				? new HubReport(report.quorum(), report.failedProcesses(), report.nodes(), Backlog.UNKNOWN) : report;
 	}
 
 	private CompletionStage<Optional<Stored>> read(MessageTable table, Map<String, String> names, String selected) {
@@ -54,10 +69,16 @@ record TaskCollector(HubParts hub) {
 			.distinct()
 			.toList();
 		CompletionStage<Optional<Stored>> read = table.queryForCaller((store, hub) -> {
-			List<Queued> queued = new ArrayList<>();
+			List<MessageInfo> messages = new ArrayList<>();
 			for (MessageStatus status : List.of(MessageStatus.WAITING, MessageStatus.DELAYED)) {
-				listed.forEach((name) -> queued.addAll(readFirst(store, hub, name, status)));
+				listed.forEach((name) -> messages.addAll(readFirst(store, hub, name, status)));
 			}
+			Map<Long, MessageOrigins.Origin> origins = MessageOrigins.read(table, hub, messages);
+			List<Queued> queued = messages.stream().map((message) -> {
+				MessageOrigins.Origin origin = origins.get(message.id());
+				return new Queued(TaskType.keyOf(message.processId()), (origin != null) ? origin.requester() : null,
+						message);
+			}).toList();
 			return Optional.of(new Stored(
 					names.isEmpty() ? Set.of() : table.workflows().findPausedTasks(hub, names.keySet()), queued));
 		});
@@ -65,16 +86,13 @@ record TaskCollector(HubParts hub) {
 				Optional::empty);
 	}
 
-	private static List<Queued> readFirst(MessageStore store, String hub, String name, MessageStatus status) {
+	private static List<MessageInfo> readFirst(MessageStore store, String hub, String name, MessageStatus status) {
 		String firstQueue = TaskType.PREFIX + name + ":";
 		List<MessageInfo> messages = new ArrayList<>(store.listOf(hub, status, firstQueue, 0, MAX_QUEUED));
 		if (messages.size() < MAX_QUEUED) {
 			messages.addAll(store.listAfter(hub, status, firstQueue, MAX_QUEUED - messages.size()));
 		}
-		return messages.stream()
-			.filter((message) -> message.processId().startsWith(firstQueue))
-			.map((message) -> new Queued(TaskType.keyOf(message.processId()), message))
-			.toList();
+		return messages.stream().filter((message) -> message.processId().startsWith(firstQueue)).toList();
 	}
 
 }

@@ -78,6 +78,16 @@ class WorkflowDiagnosticsTests extends AbstractWorkflowTests {
 	}
 
 	@Test
+	void queuedTaskIsListedWithItsRequesterAndLastError() {
+		this.steps.on("a", throwing(new IOException("Unavailable")));
+		request("task", "a");
+		Object overview = diagnostics().tasks("Jobs.Job").toCompletableFuture().join().toJson();
+		assertThat(JsonPath.<List<Object>>read(overview, "$.tasks[*].queued[*]"))
+			.extracting("requester", "status", "error")
+			.containsExactly(tuple(REQUESTER, "retrying", "java.io.IOException: Unavailable"));
+	}
+
+	@Test
 	void pausedTaskIsReportedAndIsNoProblem() {
 		this.hub.tasks("Jobs.Job").pause().join();
 		submit(5, new Job("held"));

@@ -49,6 +49,8 @@ public final class MessageGroups {
 
 	private long countedAt;
 
+	private volatile long finishedAt;
+
 	private volatile @Nullable BacklogCounter lastCounter;
 
 	public MessageGroups(HubContext context, MessageTable table, MessageNotifier notifier) {
@@ -64,6 +66,10 @@ public final class MessageGroups {
 		return this.last;
 	}
 
+	public boolean isLastOlderThan(Duration age) {
+		return this.context.now() - this.finishedAt > age.toNanos();
+	}
+
 	/**
 	 * Count the messages in each group. A count that is in progress or recent enough is
 	 * reused.
@@ -75,7 +81,11 @@ public final class MessageGroups {
 		CompletableFuture<Backlog> current = this.counting;
 		if (current == null || (current.isDone() && this.context.now() - this.countedAt >= maxAge.toNanos())) {
 			this.countedAt = this.context.now();
-			current = count().thenApply((backlog) -> this.last = backlog).toCompletableFuture();
+			current = count().thenApply((backlog) -> {
+				this.last = backlog;
+				this.finishedAt = this.context.now();
+				return backlog;
+			}).toCompletableFuture();
 			this.counting = current;
 		}
 		return current;

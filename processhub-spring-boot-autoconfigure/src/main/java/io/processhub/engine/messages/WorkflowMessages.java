@@ -270,8 +270,9 @@ public final class WorkflowMessages {
 		MessageTable.writeError(outcome.errorText().orElseGet(failure.toFailure()::toString), failure.types().get(0),
 				(error) -> this.table.workflows().replaceWithDeadLetter(hub, id, request, failure.attempts(), error));
 		this.warnings.warn(
-				() -> "The request %s to '%s' of hub '%s' has failed, and is kept as the dead letter %d because its requester '%s' has been stopped or has no @OnFailure method: %s"
-					.formatted(request.name(), header.recipient(), hub, id, header.requester(), failure.toFailure()));
+				() -> "The request %s to %s of hub '%s' has failed, and is kept as the dead letter %d because its requester '%s' has been stopped or has no @OnFailure method: %s"
+					.formatted(request.name(), TaskType.describe(header.recipient()), hub, id, header.requester(),
+							failure.toFailure()));
 	}
 
 	void forwardHeld() {

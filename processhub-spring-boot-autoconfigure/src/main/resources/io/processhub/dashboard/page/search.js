@@ -1,7 +1,7 @@
 // Finds active and passivated processes by the beginning of their ids, as it is typed
 
 import { ask, byId, element } from "./elements.js";
-import { processes } from "./words.js";
+import { displayName, processes } from "./words.js";
 
 const SHOWN_MATCHES = 12;
 const field = byId("search");
@@ -70,7 +70,7 @@ export class Search {
 				: (passivated.length > 0 && total > matches.length ? "At least " : "") + processes(total) + (total > matches.length ? `, the first ${matches.length}:` : "");
 		byId("found-count").textContent = summary + (ids === null ? " (the store could not be searched)" : "");
 		list.replaceChildren(...matches.map(([id, node], index) => element("li", { id: `match-${index}`, role: "option", "data-id": id },
-				element("span", {}, id), element("small", {}, node))));
+				element("span", {}, displayName(id)), element("small", {}, node))));
 		this.#select(prefix === this.#shown ? this.#selected : -1);
 		this.#shown = prefix;
 		this.#show(document.activeElement === field);

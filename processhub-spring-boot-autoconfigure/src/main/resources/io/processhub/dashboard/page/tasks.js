@@ -73,24 +73,24 @@ export class TaskPage {
 				attempts.length > 0 ? [element("h3", {}, running > attempts.length ? `The ${attempts.length} oldest running attempts` : "Running attempts"),
 					table(["Duration", "Node", "Requester", "Message", "Attempt", "Stack", ""], attempts.map((attempt, index) => this.#attempt(name, attempt, index)))] : null,
 				queued.length > 0 ? [element("h3", {}, "First queued tasks"),
-					table(["Status", "Message", "Submitted", "Due", "Failed attempts", "Last error", ""], queued.map((each) => this.#queued(name, each)))] : null);
+					table(["Status", "Requester", "Message", "Submitted", "Due", "Failed attempts", "Last error", ""], queued.map((each) => this.#queued(name, each)))] : null);
 	}
 
 	#attempt(name, attempt, index) {
-		const { id, millis, node, requester, status, stack, thread } = attempt;
+		const { id, millis, node, status, stack, thread } = attempt;
 		const key = `${id} ${attempt.attempt} ${node}`;
 		const trace = !thread ? quiet(millis < 200 ? "has just begun" : "waits without a thread") : [ownFrame(stack),
 			element("details", { open: this.#expanded.get(key) ?? (index === 0 && status === "hung") },
 					element("summary", { "data-key": key, onclick: ({ currentTarget }) => this.#expanded.set(key, !currentTarget.parentElement.open) }, `Thread ${thread}`),
 					stackTrace(stack))];
 		return { cells: [[element("b", {}, millis < 10_000 ? duration(millis) : period(millis)), " ", status === "running" ? null : mark(status)], node,
-			requester ? processLink(requester) : quiet("none"), message(attempt), count(attempt.attempt), trace,
+			requester(attempt), message(attempt), count(attempt.attempt), trace,
 			["running", "hung"].includes(status) ? this.#cancel(name, id) : null] };
 	}
 
 	#queued(name, task) {
 		const due = Date.parse(task.dueAt);
-		return { cells: [task.status, message(task), ago(Date.parse(task.sentAt)), due ? time(due) : null, count(task.attempts),
+		return { cells: [task.status, requester(task), message(task), ago(Date.parse(task.sentAt)), due ? time(due) : null, count(task.attempts),
 			task.error ? element("p", { className: "error" }, task.error) : null, this.#cancel(name, task.id)] };
 	}
 
@@ -108,6 +108,7 @@ export class TaskPage {
 
 }
 
+const requester = (task) => task.requester ? processLink(task.requester) : quiet("none");
 const message = ({ id, key }) => [id, key ? element("p", { className: "quiet" }, `key ${key}`) : null];
 
 function figures(task) {
