@@ -25,7 +25,7 @@ import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.messages.ParkedRequests;
 
 /**
- * One search for the durable messages of open requests. The table has no index of request
+ * A search for the durable messages of open requests. The table has no index of request
  * ids, because every request would pay for it. Instead, the search reads the heads of the
  * queues in which a request can be. In a longer queue, a binary search skips the messages
  * that were sent before the request. Blocks.

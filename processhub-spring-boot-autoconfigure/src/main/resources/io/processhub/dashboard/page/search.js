@@ -4,6 +4,7 @@ import { ask, byId, element } from "./elements.js";
 import { displayName, processes } from "./words.js";
 
 const SHOWN_MATCHES = 12;
+const DEBOUNCE_MILLIS = 150;
 const field = byId("search");
 const panel = byId("found");
 const list = byId("matches");
@@ -43,7 +44,8 @@ export class Search {
 		this.#passivated = [];
 		this.#select(-1);
 		this.refresh();
-		const ids = prefix === "" ? [] : await ask("search-passivated", { hub: this.#hub(), prefix });
+		await new Promise((resume) => setTimeout(resume, DEBOUNCE_MILLIS));
+		const ids = prefix === "" || prefix !== field.value.trim() ? [] : await ask("search-passivated", { hub: this.#hub(), prefix });
 		if (prefix === field.value.trim()) {
 			this.#passivated = ids;
 			this.refresh();

@@ -490,6 +490,7 @@ abstract class EndpointWebContract {
 		time.advance(Duration.ofMinutes(2));
 		for (String id : List.of("/wallet-a/1", "?id=wallet-a/1")) {
 			assertThat(get("/processhub/orders/inspect" + id, 200)).contains("\"status\":\"passivated\"");
+			assertThat(get("/processhub/orders/journal" + id, 200)).isEqualTo("{\"entries\":[]}");
 		}
 		assertThat(reason(get(PROCESSES + "/wallet-a/1", 404))).contains("is passivated", "inspect/<id>");
 		assertThat(reason(get("/processhub/orders/inspect", 400))).contains("inspect/<id>");
