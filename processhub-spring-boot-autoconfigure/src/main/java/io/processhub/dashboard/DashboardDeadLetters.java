@@ -42,8 +42,9 @@ final class DashboardDeadLetters {
 	}
 
 	DashboardResponse summarize(DashboardRequest request) {
-		return this.store
-			.await(() -> letters(request).summarize(filter(request)).thenApply((summary) -> json(summary.toJson())));
+		return this.store.await(() -> letters(request).summarize(filter(request))
+			.thenCompose((summary) -> summary.toJson(HubDiagnostics.of(this.hubs, request.hub()).processes()))
+			.thenApply(DashboardDeadLetters::json));
 	}
 
 	DashboardResponse progress(DashboardRequest request) {

@@ -7,6 +7,9 @@ package io.processhub.diagnostics;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageInfo;
 
@@ -21,24 +24,28 @@ import io.processhub.MessageInfo;
 public record DeadLetterSummary(SelectionDigest selection, boolean complete, List<Group> groups,
 		List<MessageInfo> letters) {
 
-	public Map<String, Object> toJson() {
-		return ReportJson.object("count", this.selection.count(), "complete", this.complete, "confirm",
-				this.selection.toString(), "groups", this.groups.stream().map(this::toJson).toList(), "letters",
-				this.letters.stream().map(this::toJson).toList());
+	/**
+	 * Convert this summary to JSON, with the requesters of its first dead letters.
+	 */
+	public CompletionStage<Map<String, Object>> toJson(ProcessInspection processes) {
+		return processes.explain(this.letters)
+			.thenApply((reports) -> ReportJson.object("count", this.selection.count(), "complete", this.complete,
+					"confirm", this.selection.toString(), "groups", this.groups.stream().map(this::toJson).toList(),
+					"letters", reports.stream().map((report) -> toJson(report.info(), report.requester())).toList()));
 	}
 
 	private Map<String, Object> toJson(Group group) {
 		FailureCause cause = group.cause();
 		return ReportJson.object("cause", cause.id(), "message", cause.message(), "exception", cause.exception(),
 				"pattern", cause.pattern(), "count", group.selection().count(), "confirm", group.selection().toString(),
-				"oldest", toJson(group.oldest()));
+				"oldest", toJson(group.oldest(), null));
 	}
 
-	private Map<String, Object> toJson(MessageInfo letter) {
+	private Map<String, Object> toJson(MessageInfo letter, @Nullable String requester) {
 		// The id is a string, because it may exceed the precision of a JavaScript number
-		return ReportJson.object("id", String.valueOf(letter.id()), "process", letter.processId(), "name",
-				letter.name(), "sentAt", letter.sentAt().toString(), "attempts", letter.attempts(), "error",
-				letter.error());
+		return ReportJson.object("id", String.valueOf(letter.id()), "process", letter.processId(), "requester",
+				requester, "name", letter.name(), "sentAt", letter.sentAt().toString(), "attempts", letter.attempts(),
+				"error", letter.error());
 	}
 
 	/**

@@ -46,21 +46,22 @@ public record FailureCause(String message, String exception, @Nullable String pa
 	// Regular expressions would take longer than the database needs to return the rows
 	private static String mask(String text, String recipient) {
 		StringBuilder pattern = new StringBuilder(Math.min(text.length(), MAX_PATTERN_LENGTH));
+		char[] characters = text.toCharArray();
 		int start = 0;
 		while (start < text.length() && pattern.length() < MAX_PATTERN_LENGTH) {
 			int end = start;
 			boolean variable = false;
-			while (isInWord(text, end)) {
-				char character = text.charAt(end++);
+			while (isInWord(characters, end)) {
+				char character = characters[end++];
 				variable |= character == '@' || (character >= '0' && character <= '9');
 			}
-			int endOfId = endOfId(text, start, recipient);
+			int endOfId = endOfId(text, characters, start, recipient);
 			end = Math.max(Math.max(end, endOfId), start + 1);
 			if (endOfId > start || (variable && !isHttpStatus(text, start, end))) {
 				pattern.append('*');
 			}
 			else {
-				pattern.append(text, start, end);
+				pattern.append(characters, start, end - start);
 			}
 			start = end;
 		}
@@ -71,23 +72,23 @@ public record FailureCause(String message, String exception, @Nullable String pa
 	 * Return the end of the quoted value or the id of the recipient that begins at an
 	 * index, or 0 if none begins there.
 	 */
-	private static int endOfId(String text, int start, String recipient) {
-		if (text.charAt(start) == '\'' && (start == 0 || !isInWord(text, start - 1))) {
+	private static int endOfId(String text, char[] characters, int start, String recipient) {
+		if (characters[start] == '\'' && (start == 0 || !isInWord(characters, start - 1))) {
 			return text.indexOf('\'', start + 1) + 1;
 		}
 		int end = start + recipient.length();
-		return (text.startsWith(recipient, start) && !isInWord(text, end)) ? end : 0;
+		return (text.startsWith(recipient, start) && !isInWord(characters, end)) ? end : 0;
 	}
 
-	private static boolean isInWord(String text, int index) {
-		if (index >= text.length()) {
+	private static boolean isInWord(char[] text, int index) {
+		if (index >= text.length) {
 			return false;
 		}
-		char character = text.charAt(index);
+		char character = text[index];
 		return switch (character) {
 			case '-', '_', '@', '+' -> true;
-			case '.', ',' -> index + 1 < text.length() && Character.isLetterOrDigit(text.charAt(index + 1));
-			default -> Character.isLetterOrDigit(character);
+			case '.', ',' -> index + 1 < text.length && Character.isLetterOrDigit(text[index + 1]);
+			default -> (character >= 'a' && character <= 'z') || Character.isLetterOrDigit(character);
 		};
 	}
 

@@ -149,6 +149,8 @@ class WorkflowDiagnosticsTests extends AbstractWorkflowTests {
 
 	private void dropAll() {
 		DeadLetterSummary seen = diagnostics().deadLetters().summarize(DeadLetterFilter.ALL).join();
+		Map<String, Object> json = seen.toJson(diagnostics().processes()).toCompletableFuture().join();
+		assertThat(JsonPath.<List<String>>read(json, "$.letters[*].requester")).containsExactly(REQUESTER);
 		run(BulkRequest.parse(BulkRequest.Action.DROP, DeadLetterFilter.ALL, seen.selection().toString(), null));
 	}
 

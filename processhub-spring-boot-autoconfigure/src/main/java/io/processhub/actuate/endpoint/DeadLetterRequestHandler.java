@@ -49,7 +49,10 @@ final class DeadLetterRequestHandler {
 	}
 
 	WebEndpointResponse<Object> summarize(String hub, DeadLetterFilter filter) {
-		return this.store.await(() -> letters(hub).summarize(filter), (summary) -> ok(summary.toJson()));
+		return this.store.await(
+				() -> letters(hub).summarize(filter)
+					.thenCompose((summary) -> summary.toJson(HubDiagnostics.of(this.hubs, hub).processes())),
+				DeadLetterRequestHandler::ok);
 	}
 
 	WebEndpointResponse<Object> start(String hub, String action, DeadLetterFilter filter, @Nullable String confirm,

@@ -95,9 +95,8 @@ public final class MessageGroups {
 		BacklogCounter counter = new BacklogCounter(this.context.types().values(), this.notifier::isStuck);
 		CompletionStage<Boolean> complete = CompletableFuture.completedStage(true);
 		for (MessageStatus status : STORED) {
-			complete = complete.thenCompose(
-					(before) -> scan(status, ScanPosition.START, PAGE, (store, message) -> counter.add(message))
-						.thenApply((all) -> before && all));
+			complete = complete
+				.thenCompose((before) -> scan(status, ScanPosition.START, counter).thenApply((all) -> before && all));
 		}
 		complete = complete.thenCompose((all) -> this.table.queryForCaller((store, hub) -> {
 			counter.readPauses(store, hub);
@@ -121,29 +120,29 @@ public final class MessageGroups {
 	}
 
 	/**
-	 * Visit the messages that have the given status, one page at a time. The visitor runs
+	 * Count the messages that have the given status, one page at a time. The counter runs
 	 * on the threads that access the store.
 	 * @return {@code false} if the scan was aborted because the table has been closed
 	 */
-	private CompletionStage<Boolean> scan(MessageStatus status, ScanPosition from, int size, Visitor visitor) {
+	private CompletionStage<Boolean> scan(MessageStatus status, ScanPosition from, BacklogCounter counter) {
 		if (this.table.isClosed()) {
 			return CompletableFuture.completedStage(false);
 		}
-		return this.table.queryForCaller((store, hub) -> visitPage(store, status, from, size, visitor))
-			.thenComposeAsync((next) -> next.isPresent() ? scan(status, next.get(), size, visitor)
+		return this.table.queryForCaller((store, hub) -> visitPage(store, status, from, counter))
+			.thenComposeAsync((next) -> next.isPresent() ? scan(status, next.get(), counter)
 					: CompletableFuture.completedStage(true), this.context.background());
 	}
 
-	private Optional<ScanPosition> visitPage(MessageStore store, MessageStatus status, ScanPosition from, int size,
-			Visitor visitor) {
-		List<MessageInfo> page = from.read(store, this.context.hubId(), status, null, size);
+	private Optional<ScanPosition> visitPage(MessageStore store, MessageStatus status, ScanPosition from,
+			BacklogCounter counter) {
+		List<MessageInfo> page = from.read(store, this.context.hubId(), status, null, PAGE);
 		for (MessageInfo message : page) {
-			ScanPosition next = visitor.visit(store, message);
+			ScanPosition next = counter.add(message);
 			if (!ScanPosition.after(message).equals(next)) {
 				return Optional.ofNullable(next);
 			}
 		}
-		return (page.size() < size) ? Optional.empty() : Optional.of(ScanPosition.after(page.get(size - 1)));
+		return (page.size() < PAGE) ? Optional.empty() : Optional.of(ScanPosition.after(page.get(PAGE - 1)));
 	}
 
 	/**
@@ -181,18 +180,6 @@ public final class MessageGroups {
 			}
 			return page;
 		}
-
-	}
-
-	@FunctionalInterface
-	private interface Visitor {
-
-		/**
-		 * Visit a message.
-		 * @return the position at which the scan continues, or {@code null} to end the
-		 * scan
-		 */
-		@Nullable ScanPosition visit(MessageStore store, MessageInfo message);
 
 	}
 

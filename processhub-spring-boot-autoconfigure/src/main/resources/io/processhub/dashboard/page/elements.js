@@ -36,5 +36,5 @@ export async function read(what, parameters, options = {}) {
 	if (answer.ok && type.startsWith("application/json")) {
 		return answer.text();
 	}
-	throw new Error(type.startsWith("text/plain") ? await answer.text() : `The application refused this (${answer.status}).`);
+	throw new Error(type.startsWith("text/plain") ? await answer.text() : `The application refused this (${answer.status}).`, { cause: answer.status });
 }

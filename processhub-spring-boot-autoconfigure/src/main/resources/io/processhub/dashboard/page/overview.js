@@ -135,7 +135,8 @@ export class Overview {
 	#backlog(messages) {
 		const counts = ["waiting", "retrying", "stuck", "dead"].map((status) => element("li", { className: messages[status] > 0 ? status : "" },
 				element("b", {}, count(messages[status])), ` ${status}`));
-		const row = (group) => ({ cells: [group.status, element("code", {}, group.message), count(group.count),
+		const row = (group) => ({ cells: [group.status === "dead" ? link("letters", { message: group.message, exception: group.exception }, "dead")
+			: link("messages", { status: group.status }, group.status), element("code", {}, group.message), count(group.count),
 			[element("code", {}, group.exception), element("p", { className: "example quiet" }, group.oldest.error?.slice(group.exception.length).replace(/^:? /, "") ?? "")],
 			[processLink(group.oldest.process), " ", quiet(ago(Date.parse(group.oldest.sentAt)))], this.#retry(group)] });
 		return [heading("Durable messages", messages.complete ? null : "Not all have been counted"), element("ul", { className: "counts" }, counts),

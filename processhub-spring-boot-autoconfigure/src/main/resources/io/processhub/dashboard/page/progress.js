@@ -63,7 +63,13 @@ export class BulkProgress {
 		const onclick = () => read("stop-bulk-operation", operation, POST).then(() => { stop.disabled = true; }, showError);
 		const stop = row.appendChild(element("button", { type: "button", className: "stop", onclick }, "Stop"));
 		while (row.isConnected) {
-			const progress = await read("bulk-operation", operation).then(JSON.parse).catch(showError);
+			const progress = await read("bulk-operation", operation).then(JSON.parse).catch((error) => {
+				// A node of an earlier release also answers 404, so keep polling until the page is left
+				if (error.cause === 404) {
+					sessionStorage.removeItem(STORAGE_PREFIX + operation.id);
+				}
+				showError(error);
+			});
 			if (progress && row.isConnected) {
 				text.textContent = describe(progress);
 				bar.value = progress.changed / (progress.total || 1);

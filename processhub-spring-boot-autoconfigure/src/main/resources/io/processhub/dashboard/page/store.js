@@ -1,22 +1,20 @@
 // The pages of stored processes, durable messages and failed reminders
 
 import { act } from "./actions.js";
-import { link, processLink } from "./address.js";
+import { processLink } from "./address.js";
 import { byId, element } from "./elements.js";
 import { Listing } from "./listing.js";
-import { count, displayName, taskOf, time } from "./words.js";
-
-const recipient = (id) => taskOf(id) ? link("tasks", { task: taskOf(id).name }, displayName(id)) : processLink(id);
+import { count, displayName, time } from "./words.js";
 
 /** Returns the links to the recipient of a message and to the process that waits for its outcome. */
-export const parties = ({ process, requester }) => [recipient(process),
+export const parties = ({ process, requester }) => [processLink(process),
 	requester && requester !== process ? element("p", { className: "quiet" }, "requested by ", processLink(requester)) : null];
 
 export const button = (text, label, onclick) => element("button", { type: "button", className: text.toLowerCase(), "aria-label": label, onclick }, text);
 
 export function storedProcesses(hub) {
 	return new Listing(byId("stored"), "list-stored", hub, {
-		"Process": ({ id }) => recipient(id),
+		"Process": ({ id }) => processLink(id),
 		"Type": ({ type }) => type,
 		"Tag": ({ tag }) => tag,
 		"Status": ({ asleep }) => asleep ? "passivated" : "active",

@@ -76,6 +76,19 @@ class DeadLetterServiceTests {
 	}
 
 	@Test
+	void dropAfterAnIncompleteSummaryCoversOnlyTheCountedDeadLetters() {
+		fail(add("uncounted"), "Broken");
+		addDeadLetters(CauseCounter.PAGE);
+		this.connection = new CompletableFuture<>();
+		CompletableFuture<DeadLetterSummary> slow = this.node.summarize(DeadLetterFilter.ALL);
+		this.time.advance(Duration.ofSeconds(4));
+		this.connection.complete(null);
+		assertThat(slow.join().complete()).isFalse();
+		drop(slow.join().groups().get(0));
+		assertThat(summary().letters()).extracting(MessageInfo::processId).containsExactly("uncounted");
+	}
+
+	@Test
 	void textsThatAllDifferFormOneGroup() {
 		IntStream.range(0, 60).forEach((i) -> fail(add("a"), "Broken: " + "x".repeat(i)));
 		fail(add("a"), "Other");
