@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ final class BulkOperation {
 
 	private final MessageBacklog backlog;
 
+	private final LongPredicate counted;
+
 	private LongStream.Builder found = LongStream.builder();
 
 	private long[] sortedIds = {};
@@ -49,7 +52,8 @@ final class BulkOperation {
 
 	private long changed;
 
-	BulkOperation(BulkRequest request, MessageBacklog backlog) {
+	BulkOperation(BulkRequest request, MessageBacklog backlog, LongPredicate counted) {
+		this.counted = counted;
 		this.request = request;
 		this.backlog = backlog;
 	}
@@ -77,17 +81,20 @@ final class BulkOperation {
 		SelectionDigest confirmed = this.request.confirmed();
 		// A summary that has reached its time limit covers only the first matches
 		long limit = (confirmed != null) ? confirmed.count() : Long.MAX_VALUE;
-		page.stream().filter(this.request::matches).limit(limit - this.selection.count()).forEach((message) -> {
-			this.found.add(message.id());
-			this.selection = this.selection.plus(SelectionDigest.of(message.id()));
-		});
+		page.stream()
+			.filter((message) -> this.counted.test(message.id()) && this.request.matches(message))
+			.limit(limit - this.selection.count())
+			.forEach((message) -> {
+				this.found.add(message.id());
+				this.selection = this.selection.plus(SelectionDigest.of(message.id()));
+			});
 		if (page.size() == CauseCounter.PAGE && this.selection.count() < limit) {
 			this.position = ScanPosition.after(page.get(page.size() - 1));
 		}
-		else if (confirmed != null && !confirmed.equals(this.selection)) {
+		else if (confirmed != null && !confirmed.equals(this.selection.withSummary(confirmed.summary()))) {
 			end(Status.REFUSED,
 					"Nothing was changed, because the filter selects other dead letters than the confirmed ones. "
-							+ "Review them again. If messages are still failing, select only those that were sent before a given time");
+							+ "Review them again");
 		}
 		else {
 			this.sortedIds = this.found.build().sorted().toArray();

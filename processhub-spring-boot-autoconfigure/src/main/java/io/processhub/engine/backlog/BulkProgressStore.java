@@ -8,10 +8,12 @@ package io.processhub.engine.backlog;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 import io.processhub.diagnostics.BulkProgress;
 import io.processhub.diagnostics.BulkProgress.Status;
@@ -21,10 +23,11 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.Replacement;
 
 /**
- * Shares the progress of bulk operations, and the requests to stop them, between nodes.
- * The entries have the form of replies to calls, which every release ignores and deletes
- * when they expire. This node also keeps its own entries in memory, in case the store has
- * failed or does not support such replies. The methods block.
+ * Shares the progress of bulk operations, the requests to stop them, and the ids that
+ * summaries have counted between nodes. The entries have the form of replies to calls,
+ * which every release ignores and deletes when they expire. This node also keeps its own
+ * progress in memory, in case the store has failed or does not support such replies. The
+ * methods block.
  */
 final class BulkProgressStore implements Replacement {
 
@@ -33,6 +36,12 @@ final class BulkProgressStore implements Replacement {
 	private static final String PROGRESS = NewMessage.CALL_REPLY_NAME + ":bulk:";
 
 	private static final String STOP = NewMessage.CALL_REPLY_NAME + ":bulk-stop:";
+
+	private static final String COUNTED = NewMessage.CALL_REPLY_NAME + ":bulk-counted:";
+
+	private static final Duration COUNTED_RETENTION = Duration.ofMinutes(30);
+
+	private static final int MAX_COUNTED_BYTES = 1_000_000;
 
 	private static final Duration RETENTION = Duration.ofDays(1);
 
@@ -71,6 +80,37 @@ final class BulkProgressStore implements Replacement {
 		return read(STOP + id).isPresent();
 	}
 
+	/**
+	 * Save the ids that a summary has counted, as their differences in base 36.
+	 */
+	void saveCounted(long summary, long[] sortedIds, Instant now) {
+		StringBuilder text = new StringBuilder();
+		long previous = 0;
+		for (long id : sortedIds) {
+			text.append(Long.toString(id - previous, Character.MAX_RADIX)).append(' ');
+			previous = id;
+		}
+		if (!text.isEmpty() && text.length() <= MAX_COUNTED_BYTES) {
+			share(COUNTED + summary, text.toString(), now, COUNTED_RETENTION);
+		}
+	}
+
+	/**
+	 * Return a test of whether a summary may have counted an id. Every id passes if the
+	 * ids of the summary are unknown.
+	 */
+	LongPredicate findCounted(long summary) {
+		return read(COUNTED + summary).<LongPredicate>map((text) -> {
+			long[] ids = Arrays.stream(text.split(" "))
+				.mapToLong((each) -> Long.parseLong(each, Character.MAX_RADIX))
+				.toArray();
+			for (int i = 1; i < ids.length; i++) {
+				ids[i] += ids[i - 1];
+			}
+			return (id) -> Arrays.binarySearch(ids, id) >= 0;
+		}).orElse((id) -> true);
+	}
+
 	private void write(String key, String text, Instant now) {
 		synchronized (this.local) {
 			this.local.remove(key);
@@ -79,9 +119,13 @@ final class BulkProgressStore implements Replacement {
 				this.local.remove(this.local.keySet().iterator().next());
 			}
 		}
+		share(key, text, now, RETENTION);
+	}
+
+	private void share(String key, String text, Instant now, Duration retention) {
 		if (isShared()) {
 			NewMessage entry = new NewMessage(OWNER, key, NewMessage.CALL_REPLY_NAME,
-					text.getBytes(StandardCharsets.UTF_8), now, now.plus(RETENTION));
+					text.getBytes(StandardCharsets.UTF_8), now, now.plus(retention));
 			this.table.workflows().prepareReplacement(entry, this);
 			this.table.workflows().add(this.hub, List.of(entry));
 		}

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
@@ -22,7 +23,7 @@ import io.processhub.engine.backlog.MessageGroups.ScanPosition;
 import io.processhub.store.MessageStore;
 
 /**
- * Groups dead letters by cause during a single scan, in bounded memory. Not thread-safe.
+ * Groups dead letters by cause during a single scan. Not thread-safe.
  */
 final class CauseCounter {
 
@@ -41,6 +42,8 @@ final class CauseCounter {
 	private final Map<FailureCause, Map<FailureCause, Group>> groupsByException = new HashMap<>();
 
 	private final List<MessageInfo> letters = new ArrayList<>();
+
+	private final LongStream.Builder ids = LongStream.builder();
 
 	private final DeadLetterFilter filter;
 
@@ -65,6 +68,7 @@ final class CauseCounter {
 	}
 
 	private void add(MessageInfo letter) {
+		this.ids.add(letter.id());
 		if (this.letters.size() < MAX_LETTERS) {
 			this.letters.add(letter);
 		}
@@ -89,9 +93,22 @@ final class CauseCounter {
 			.sorted(Comparator.comparingLong((Group group) -> -group.selection().count())
 				.thenComparingLong((group) -> group.oldest().id()))
 			.toList();
-		return new DeadLetterSummary(
-				groups.stream().map(Group::selection).reduce(SelectionDigest.EMPTY, SelectionDigest::plus), complete,
-				groups.stream().limit(MAX_GROUPS).toList(), this.letters);
+		SelectionDigest all = groups.stream()
+			.map(Group::selection)
+			.reduce(SelectionDigest.EMPTY, SelectionDigest::plus);
+		return new DeadLetterSummary(all.withSummary(all.hash()), complete,
+				groups.stream()
+					.limit(MAX_GROUPS)
+					.map((group) -> new Group(group.cause(), group.selection().withSummary(all.hash()), group.oldest()))
+					.toList(),
+				this.letters);
+	}
+
+	/**
+	 * Return the ids of the counted dead letters. Can be called only once.
+	 */
+	long[] sortedIds() {
+		return this.ids.build().sorted().toArray();
 	}
 
 }

@@ -26,6 +26,7 @@ import io.processhub.diagnostics.BulkRequest;
 import io.processhub.diagnostics.DeadLetterFilter;
 import io.processhub.diagnostics.DeadLetterSummary;
 import io.processhub.diagnostics.DeadLetters;
+import io.processhub.diagnostics.SelectionDigest;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
@@ -81,7 +82,14 @@ public final class DeadLetterService implements DeadLetters {
 	@Override
 	public CompletableFuture<DeadLetterSummary> summarize(DeadLetterFilter filter) {
 		CauseCounter counter = new CauseCounter(filter);
-		return count(counter, this.context.now()).thenApply(counter::finish).toCompletableFuture();
+		return count(counter, this.context.now()).thenApply(counter::finish)
+			.thenCompose((summary) -> this.table.queryForCaller((store, hub) -> {
+				this.progress.saveCounted(summary.selection().summary(), counter.sortedIds(), now());
+				return summary;
+			})
+				// Without the saved ids, the digest still protects the other messages
+				.exceptionally((failure) -> summary))
+			.toCompletableFuture();
 	}
 
 	private CompletionStage<Boolean> count(CauseCounter counter, long startedAt) {
@@ -97,13 +105,19 @@ public final class DeadLetterService implements DeadLetters {
 		if (!this.quorum.getAsBoolean()) {
 			throw this.context.noQuorumException(null);
 		}
-		Execution execution = new Execution(new BulkOperation(request, this.backlog));
-		return this.table.queryForCaller((store, hub) -> execution.save()).thenCompose((saved) -> {
+		return this.table.queryForCaller((store, hub) -> {
+			SelectionDigest confirmed = request.confirmed();
+			Execution execution = new Execution(new BulkOperation(request, this.backlog,
+					(confirmed != null) ? this.progress.findCounted(confirmed.summary()) : (id) -> true));
+			execution.save();
+			return execution;
+		}).thenCompose((execution) -> {
 			logger.info("Hub '%s' starts the bulk operation %s to %s failed messages".formatted(this.context.hubId(),
-					saved.id(), request.action().name().toLowerCase(Locale.ROOT)));
+					execution.id, request.action().name().toLowerCase(Locale.ROOT)));
 			execution.next();
-			return CompletableFuture.anyOf(execution.ended, timeout);
-		}).thenApply((first) -> execution.ended.getNow(execution.saved)).toCompletableFuture();
+			return CompletableFuture.anyOf(execution.ended, timeout)
+				.thenApply((first) -> execution.ended.getNow(execution.saved));
+		}).toCompletableFuture();
 	}
 
 	@Override

@@ -72,7 +72,7 @@ class DeadLetterServiceTests {
 		assertThat(groups).extracting((group) -> group.cause().pattern(), (group) -> group.selection().count())
 			.containsExactly(tuple("No order *", 2500L), tuple("Declined", 100L));
 		assertThat(drop(groups.get(0)).changed()).isEqualTo(2500);
-		assertThat(summary().groups()).containsExactly(groups.get(1));
+		assertThat(summary().selection().hash()).isEqualTo(groups.get(1).selection().hash());
 	}
 
 	@Test
@@ -108,19 +108,24 @@ class DeadLetterServiceTests {
 	}
 
 	@Test
-	void dropSparesNewerDeadLetters() {
+	void dropSparesOlderAndNewerMessagesThatFailAfterTheSummary() {
 		fail(add("b"), "Broken");
+		long older = add("a");
+		fail(add("b"), "Broken");
+		fail(add("c"), "Other");
 		Group seen = summary().groups().get(0);
+		fail(older, "Broken");
 		fail(add("a"), "Broken");
-		assertThat(drop(seen).changed()).isOne();
-		assertThat(summary().letters()).extracting(MessageInfo::processId).containsExactly("a");
+		assertThat(drop(seen).changed()).isEqualTo(2);
+		assertThat(summary().letters()).extracting(MessageInfo::processId).containsExactly("a", "a", "c");
 	}
 
 	@Test
-	void dropIsRefusedIfAnOlderMessageHasTakenThePlaceOfASeenOne() {
+	void dropAfterAnExpiredSummaryIsRefusedIfAMessageHasTakenThePlaceOfASeenOne() {
 		long unseen = add("a");
 		addDeadLetters(2);
 		Group seen = summary().groups().get(0);
+		this.store.release(HUB, Instant.MAX, 10);
 		this.store.repeat(HUB, unseen + 1);
 		fail(unseen, "Broken");
 		assertThat(drop(seen).status()).isEqualTo(Status.REFUSED);
