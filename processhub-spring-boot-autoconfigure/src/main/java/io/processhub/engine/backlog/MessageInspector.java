@@ -112,6 +112,9 @@ public final class MessageInspector {
 			cause = new Cause(cause.status(),
 					"The request has ended, but the requester has not handled its outcome. " + cause.reason());
 		}
+		else if (origin.role() == Role.TIMEOUT && cause.status() == Status.DELAYED) {
+			cause = new Cause(Status.DELAYED, "The request times out unless its reply arrives first");
+		}
 		else if (origin.role() == Role.WATCHDOG
 				&& (cause.status() == Status.DELAYED || cause.status() == Status.WAITING)) {
 			cause = new Cause(Status.WAITING,
@@ -131,8 +134,7 @@ public final class MessageInspector {
 		}
 		if (row.status() == MessageStatus.DELAYED) {
 			return (row.attempts() > 0)
-					? new Cause(Status.RETRYING,
-							"Attempt %d has failed, and will be retried".formatted(row.attempts()))
+					? new Cause(Status.RETRYING, "Attempt %d has failed, and will be retried".formatted(row.attempts()))
 					: new Cause(Status.DELAYED, "The message is not due yet");
 		}
 		return this.notifier.isStuck(row.processId())

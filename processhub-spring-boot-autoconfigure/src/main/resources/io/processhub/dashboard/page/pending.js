@@ -22,7 +22,7 @@ function item(status, title, ...content) {
 }
 
 function cause({ id, reason, error, attempts, dueAt, requestId, runningMillis }, now) {
-	return [paragraph("", `${reason}${runningMillis ? ` for ${elapsed(runningMillis)}` : ""}. `, dueAt ? element("strong", {}, `${attempts > 0 ? "Next attempt" : "Delivery"}: ${due(dueAt, now)}`) : null),
+	return [paragraph("", `${reason}${runningMillis ? ` for ${elapsed(runningMillis)}` : ""}. `, dueAt ? element("strong", {}, `${attempts > 0 ? "Next attempt" : "Due"}: ${due(dueAt, now)}`) : null),
 		error ? paragraph("error", element("code", {}, error)) : null,
 		paragraph("quiet ids", [attempts > 0 && `Failed attempts: ${count(attempts)}`, `Message ${id}`, requestId && `Request ${requestId}`].filter(Boolean).join(" · "))];
 }

@@ -12,7 +12,7 @@ export function placement(hub, { id, instances, history, targets, restart, shutd
 	const [first] = instances;
 	const others = first.state === "RUNNING" ? targets.filter((node) => node.id !== first.nodeId) : [];
 	const facts = [
-		["Restarted", POLICIES[restart]],
+		["Restart policy", POLICIES[restart]],
 		["Shutdown timeout", `${count(shutdownTimeout / 1000)} s`],
 		["Argument", argumentType],
 		["Saved state", saved && `${count(saved.size)} bytes at ${time(saved.time)}; saved ${saved.saves === 1 ? "once" : `${count(saved.saves)} times`} by its node`],

@@ -45,14 +45,14 @@ function barOf(entry) {
 function singleStep(entry) {
 	const { kind, name, requestName, outcome, sender } = entry;
 	const bar = barOf(entry);
-	return { status: bar.kind, symbol: hasFailed(entry) ? "!" : SYMBOLS[kind] ?? "→", title: requestName ?? (name || kind), bars: [bar],
-		note: join(kind, outcome !== "succeeded" && outcome.replace("-", " "), lastError([entry]), sender && `from ${displayName(sender).replace(/^node:/, "")}`) };
+	return { status: bar.kind, symbol: hasFailed(entry) ? "!" : SYMBOLS[kind] ?? "→", title: kind === "completion" ? "Completed" : requestName ?? (name || kind), bars: [bar],
+		note: join(kind === "completion" ? name : kind, outcome !== "succeeded" && outcome.replace("-", " "), lastError([entry]), sender && `from ${displayName(sender).replace(/^node:/, "")}`) };
 }
 
 function requestStep(entries, open, now) {
 	const bars = [];
 	let previous = null;
-	const waitUntil = (end, isBackoff) => bars.push({ kind: isBackoff ? "retrying" : "queued", text: isBackoff ? "Backoff" : "Waiting",
+	const waitUntil = (end, isRetry) => bars.push({ kind: isRetry ? "retrying" : "queued", text: isRetry ? "Waiting for a retry" : "Waiting",
 		start: previous.end, end: Math.max(end, previous.end) });
 	for (const entry of entries.toSorted((one, other) => one.start - other.start)) {
 		if (previous) {
@@ -74,7 +74,7 @@ function requestStep(entries, open, now) {
 	const [status, symbol, word] = open ? [open.message?.status ?? "queued", "↻", open.message?.status ?? "open"] : ended;
 	const [{ name, recipient }] = entries;
 	return { status, symbol, bars, title: name,
-		note: join(word, attempts > 1 && `${attempts} attempts`, (status !== "done" && lastError(entries)) || (recipient && displayName(recipient))) };
+		note: join(word, attempts > 1 && `${attempts} attempts`, lastError(entries) || (recipient && displayName(recipient))) };
 }
 
 /** Returns a linear scale, in which the periods are shortened that would dwarf all others. Positions range from 0 to 1. */

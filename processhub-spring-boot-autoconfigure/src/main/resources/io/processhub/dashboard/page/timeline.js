@@ -6,7 +6,7 @@ import { element, read } from "./elements.js";
 import { hasFailed, stepsOf, timeScale } from "./steps.js";
 import { elapsed, simpleName, time } from "./words.js";
 
-const LEGEND = { handler: "handler", done: "successful attempt", dead: "failure", retrying: "backoff", queued: "waiting" };
+const LEGEND = { handler: "handler", done: "successful attempt", dead: "failure", retrying: "waiting for a retry", queued: "waiting" };
 const clock = new Intl.DateTimeFormat(undefined, { month: "short", day: "numeric", hour: "numeric", minute: "2-digit", second: "2-digit", fractionalSecondDigits: 3 });
 
 export class Timeline {
