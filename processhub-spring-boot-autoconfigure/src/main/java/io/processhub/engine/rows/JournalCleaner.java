@@ -74,7 +74,7 @@ public final class JournalCleaner {
 	}
 
 	private CompletionStage<Void> deleteExpired() {
-		Instant now = Instant.ofEpochMilli(this.context.scheduler().currentTimeMillis());
+		Instant now = Instant.ofEpochMilli(this.context.scheduler().sharedTimeMillis());
 		return inBatches((journal) -> this.requests
 			.attempt((store) -> journal.deleteExpired(now) && this.readiness.isRunning()));
 	}
