@@ -135,13 +135,13 @@ final class JdbcJournalStore implements JournalStore {
 
 	@Override
 	public boolean delete(String hub, Collection<String> processIds) {
-		return this.table.exists(this.jdbc)
+		return this.table.mayHaveEntries(this.jdbc)
 				&& this.access.changeInIndexOrder(() -> this.rows.deleteOf(this.jdbc, hub, List.copyOf(processIds)));
 	}
 
 	@Override
 	public boolean deleteExpired(Instant now) {
-		if (!this.table.exists(this.jdbc)) {
+		if (!this.table.mayHaveEntries(this.jdbc)) {
 			return false;
 		}
 		try {
@@ -160,7 +160,7 @@ final class JdbcJournalStore implements JournalStore {
 	public List<StoredProcess> removeWithJournalIf(String hub, Collection<String> ids,
 			BiPredicate<StoredProcess, Boolean> condition) {
 		return this.processes.removeIf(hub, ids, condition, (current, removed) -> {
-			boolean more = !removed.isEmpty() && this.table.exists(current);
+			boolean more = !removed.isEmpty() && this.table.mayHaveEntries(current);
 			while (more) {
 				more = this.rows.deleteOf(current, hub, removed);
 			}

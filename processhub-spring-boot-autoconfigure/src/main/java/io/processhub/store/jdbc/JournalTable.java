@@ -42,23 +42,34 @@ final class JournalTable {
 		}
 		this.initializer.run();
 		if (!exists(jdbc)) {
-			throw new UnsupportedOperationException(("The table %s is missing. Create it with the script "
-					+ "journal-<database>.sql in io/processhub/store/jdbc of the ProcessHub jar, and start again.")
-				.formatted(this.name));
+			throw new UnsupportedOperationException(
+					("The table %s is missing or cannot be read. Create it with the script "
+							+ "journal-<database>.sql in io/processhub/store/jdbc of the ProcessHub jar, and start again.")
+						.formatted(this.name));
 		}
 		this.required = true;
 	}
 
 	/**
-	 * Look the table up in the catalog first. A failed query would appear in logs, and
-	 * would abort a transaction of PostgreSQL.
+	 * Return whether the table exists and may be read. The catalog comes first, because a
+	 * failed query would appear in logs, and would abort a transaction of PostgreSQL.
 	 */
 	boolean exists(JdbcTemplate jdbc) {
 		return this.required || switch (Dialect.of(jdbc)) {
-			case POSTGRESQL -> jdbc.queryForObject("SELECT TO_REGCLASS(?)::TEXT", String.class, this.name) != null;
+			case POSTGRESQL -> Boolean.TRUE.equals(jdbc
+				.queryForObject("SELECT HAS_TABLE_PRIVILEGE(TO_REGCLASS(?)::OID, 'SELECT')", Boolean.class, this.name));
 			case MYSQL, MARIADB, H2 -> isInAnySchema(jdbc) && isReadable(jdbc);
 			case OTHER -> isReadable(jdbc);
 		};
+	}
+
+	/**
+	 * Return whether a deletion is needed. The database user may lack the privilege to
+	 * delete from a table that the application has never used.
+	 */
+	boolean mayHaveEntries(JdbcTemplate jdbc) {
+		return this.required || (exists(jdbc)
+				&& jdbc.queryForObject("SELECT MAX(EXPIRES_AT) FROM " + this.name, Long.class) != null);
 	}
 
 	private boolean isInAnySchema(JdbcTemplate jdbc) {

@@ -22,6 +22,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import org.awaitility.Awaitility;
+import org.hibernate.Session;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.ClassPathResource;
@@ -42,6 +45,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import io.processhub.store.EntryRefusedException;
 import io.processhub.store.HandledMessage;
+import io.processhub.store.JournalStore;
 import io.processhub.store.KeyedMessages;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
@@ -71,6 +75,23 @@ class DatabaseServerTests {
 		@Override
 		DatabaseServer start() {
 			return DatabaseServer.postgresql();
+		}
+
+		@ParameterizedTest
+		@ValueSource(strings = { "references", "select" })
+		void unusedJournalTableNeedsNoPrivileges(String privilege) {
+			new JdbcTemplate(database()).execute("""
+					CREATE USER may_%1$s; TRUNCATE PROCESSHUB_JOURNAL; GRANT %1$s ON PROCESSHUB_JOURNAL TO may_%1$s;
+					GRANT ALL ON PROCESSHUB_PROCESS TO may_%1$s""".formatted(privilege));
+			String url = ((HikariDataSource) database()).getJdbcUrl().replace("user=postgres", "user=may_" + privilege);
+			JournalStore journal = new JdbcProcessStore(new DriverManagerDataSource(url), "PROCESSHUB_",
+					Clock.systemUTC())
+				.journal();
+			takeAll("a");
+			assertThat(journal.removeWithJournalIf(journalHub(), List.of("a"), (process, passivated) -> true))
+				.hasSize(1);
+			assertThat(journal.delete(journalHub(), List.of("a"))).isFalse();
+			assertThat(journal.deleteExpired(Instant.now())).isFalse();
 		}
 
 		@Test
