@@ -115,6 +115,7 @@ public interface StoreOperations {
 	/**
 	 * List the reminders whose last attempt has failed, for every {@code durable} mode.
 	 * The query asks all nodes and scans the stored processes, without activating any.
+	 * With many stored processes, a page can be empty although further pages follow.
 	 * @param cursor the {@link StoredPage#next()} of the previous page, or {@code null}
 	 * for the first page
 	 * @return a future of the page, which fails if a node or the database does not

@@ -57,6 +57,11 @@ public record FailedReminders(HubContext context, Nodes nodes, Requests requests
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
+	/**
+	 * How long one page scans the store. The next page continues the scan.
+	 */
+	private static final Duration SCAN_TIME = Duration.ofMillis(700);
+
 	private static final String NODES_CURSOR = "nodes:";
 
 	private static final String STORE_CURSOR = "store:";
@@ -66,7 +71,7 @@ public record FailedReminders(HubContext context, Nodes nodes, Requests requests
 		Assert.isTrue((from.startsWith(NODES_CURSOR) || from.startsWith(STORE_CURSOR)) && from.indexOf(0) < 0,
 				"'cursor' must be the 'next' of a page of reminders");
 		String after = from.substring(from.indexOf(':') + 1);
-		long deadline = this.context.now() + TIMEOUT.toNanos();
+		long deadline = this.context.now() + SCAN_TIME.toNanos();
 		if (from.startsWith(STORE_CURSOR)) {
 			return scanStore(after, new ArrayList<>(), deadline);
 		}
