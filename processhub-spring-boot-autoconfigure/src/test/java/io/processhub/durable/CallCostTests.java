@@ -103,6 +103,20 @@ class CallCostTests {
 	}
 
 	@Test
+	void journalAddsNoRoundTrip() {
+		journal("recorded-1").book("first use");
+		assertThat(requests(() -> journal("recorded-1").note("a"))).hasSize(1);
+		assertThat(requests(() -> journal("recorded-1").book("b"))).hasSize(2);
+		assertThat(journalRows()).hasSize(3);
+		IntStream.range(0, 5).forEach((step) -> this.cluster.bean(ManualTime.class).advance(Duration.ofSeconds(30)));
+		assertThat(journalRows()).as("entries after their retention").isEmpty();
+	}
+
+	private List<?> journalRows() {
+		return this.cluster.database().jdbc().queryForList("SELECT ID FROM PROCESSHUB_JOURNAL");
+	}
+
+	@Test
 	void costOfACallDoesNotGrowWithTheNumberOfKeys() {
 		ProcessReference process = this.cluster.bean(ProcessHubOperations.class).reference("resident-keyed");
 		IntConsumer call = (key) -> process.withIdempotencyKey("key-" + key).as(Journal.class).entries();
@@ -159,16 +173,27 @@ class CallCostTests {
 
 	}
 
+	@HubProcess(value = "recorded", onDemand = "recorded-*", durable = Durability.STORE, journal = "1m")
+	static class Recorded extends Journal.Base {
+
+		Recorded(Journal.Script script, ProcessContext context) {
+			super(script, context);
+		}
+
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class,
 			ProcessHubTestAutoConfiguration.class })
-	@Import({ TransactionConfiguration.class, Journal.Script.class, Journal.Stored.class, Resident.class })
+	@Import({ TransactionConfiguration.class, Journal.Script.class, Journal.Stored.class, Resident.class,
+			Recorded.class })
 	static class Application {
 
 		@Bean
 		ProcessStore store(DataSource database) {
 			new ResourceDatabasePopulator(new ClassPathResource("schema-postgresql.sql", JdbcProcessStore.class),
-					new ClassPathResource("messages-postgresql.sql", JdbcProcessStore.class))
+					new ClassPathResource("messages-postgresql.sql", JdbcProcessStore.class),
+					new ClassPathResource("journal-postgresql.sql", JdbcProcessStore.class))
 				.execute(database);
 			return new JdbcProcessStore(database, database, "PROCESSHUB_", Clock.systemUTC(), null);
 		}

@@ -57,6 +57,7 @@ final class Deployment implements AutoCloseable {
 					"-Xms1g", "-Xmx1g", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=" + (quick ? 1 : 4),
 					"-cp", classPath(), Worker.class.getName(), contender.name(), "--comparison.url=" + url,
 					"--comparison.quick=" + quick, "--comparison.nodes=" + contender.nodes(),
+					"--comparison.journal=" + ((contender == Contender.WITH_JOURNAL) ? "30d" : ""),
 					"--spring.application.name=" + contender.id(), "--processhub.cluster.port=" + port,
 					"--processhub.cluster.direct-port=" + FreePorts.next(), "--processhub.cluster.members=" + members),
 					this.log));

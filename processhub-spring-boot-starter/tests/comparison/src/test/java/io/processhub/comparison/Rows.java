@@ -38,6 +38,11 @@ final class Rows {
 
 	private static final List<Contender> CLUSTER = List.of(Contender.PROCESSHUB_CLUSTER, Contender.JDBC);
 
+	/**
+	 * Both contenders have a new JVM, so that earlier rows have warmed up neither.
+	 */
+	private static final List<Contender> JOURNAL = List.of(Contender.WITH_JOURNAL, Contender.WITHOUT_JOURNAL);
+
 	private static final List<Row> ALL = List.of(
 			new Row("idle", "one second of an idle node", Metric.STATEMENTS, 1, DBOS,
 					(beans) -> Load.counted(60, () -> Thread.sleep(1000))),
@@ -82,6 +87,13 @@ final class Rows {
 					(beans) -> tasks(beans).batch(10_000, 10)),
 			new Row("keys-10000", "10,000 empty tasks with 10,000 keys", Metric.THROUGHPUT, 0, ALONE,
 					(beans) -> tasks(beans).batch(10_000, 10_000)),
+			new Row("journal", "with a journal: change one of 10,000 carts, 64 callers", Metric.THROUGHPUT, 5, JOURNAL,
+					(beans) -> carts(beans).spread(64)),
+			new Row("journal-commits", "with a journal: change one of 10,000 carts, 64 callers", Metric.COMMITS, 0,
+					JOURNAL, (beans) -> carts(beans).spread(64)),
+			new Row("journal-transaction",
+					"with a journal: change a cart and insert a row in one transaction, 64 callers", Metric.THROUGHPUT,
+					3, JOURNAL, (beans) -> carts(beans).audited(64)),
 			new Row("cluster-64", "three nodes: change one of 10,000 carts, 64 callers", Metric.THROUGHPUT, 10, CLUSTER,
 					(beans) -> carts(beans).spread(64)),
 			new Row("cluster-1", "three nodes: change one of 10,000 carts, 1 caller", Metric.LATENCY, 3, CLUSTER,

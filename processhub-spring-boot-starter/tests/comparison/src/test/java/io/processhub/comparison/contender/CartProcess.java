@@ -29,12 +29,14 @@ abstract class CartProcess implements CartOperations {
 		return this.cart.changes();
 	}
 
-	@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.STORE, idle = "1h")
+	@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.STORE, idle = "1h",
+			journal = "${comparison.journal}")
 	static class Plain extends CartProcess {
 
 	}
 
-	@HubProcess(value = "audited", onDemand = Carts.AUDITED + "*", durable = Durability.STORE, idle = "1h")
+	@HubProcess(value = "audited", onDemand = Carts.AUDITED + "*", durable = Durability.STORE, idle = "1h",
+			journal = "${comparison.journal}")
 	static class Audited extends CartProcess {
 
 		private final JdbcTemplate jdbc;

@@ -16,6 +16,10 @@ public enum Contender {
 
 	PROCESSHUB_CLUSTER("ProcessHub on three nodes", HubApplication.class, 3),
 
+	WITH_JOURNAL("ProcessHub with a journal", HubApplication.class, 1),
+
+	WITHOUT_JOURNAL("ProcessHub without a journal", HubApplication.class, 1),
+
 	JDBC("Spring JDBC", JdbcApplication.class, 1),
 
 	PEKKO("Pekko", PekkoApplication.class, 1),

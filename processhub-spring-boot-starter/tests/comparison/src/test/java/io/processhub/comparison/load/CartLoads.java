@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.beans.factory.annotation.Value;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -38,9 +40,12 @@ public final class CartLoads implements Verifiable {
 
 	private final LoadContext context;
 
-	CartLoads(Carts carts, LoadContext context) {
+	private final boolean journaled;
+
+	CartLoads(Carts carts, LoadContext context, @Value("${comparison.journal}") String retention) {
 		this.carts = carts;
 		this.context = context;
+		this.journaled = !retention.isEmpty();
 	}
 
 	public Load spread(int callers) {
@@ -102,6 +107,10 @@ public final class CartLoads implements Verifiable {
 		if (this.createdPrefixes.contains(Carts.AUDITED)) {
 			assertThat(this.context.queryNumber("SELECT COUNT(*) FROM audit")).as("audit rows")
 				.isEqualTo(changes(Carts.AUDITED));
+		}
+		if (this.journaled) {
+			assertThat(this.context.queryNumber("SELECT COUNT(*) FROM processhub_journal")).as("journal entries")
+				.isEqualTo(changes(""));
 		}
 		return "%d changes of %d carts".formatted(changes(""), stored.size());
 	}
