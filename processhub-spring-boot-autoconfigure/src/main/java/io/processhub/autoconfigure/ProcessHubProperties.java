@@ -30,8 +30,9 @@ import org.springframework.util.unit.DataSize;
  * on other nodes.
  * @param readinessFollowsQuorum Whether the readiness probe of the application fails
  * while a hub has no quorum.
- * @param showStates Whether the actuator endpoint and the dashboard show the state of
- * stored processes, including any user data, to everyone who can access them.
+ * @param showStates Whether the actuator endpoint and the dashboard show the state,
+ * result and journal contents of stored processes, including any user data, to everyone
+ * who can access them.
  * @param warmUp Whether to load and compile the code for calls and failovers in the
  * background once the application is ready.
  * @param cluster Membership of this node in the cluster.
