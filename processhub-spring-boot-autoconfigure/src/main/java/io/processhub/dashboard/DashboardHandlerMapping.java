@@ -79,11 +79,11 @@ public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 		}
 		DashboardRequest converted = new DashboardRequest(request.getMethod().name(), this.path,
 				address.substring(this.path.length()), request.getQueryParams()::getFirst,
-				request.getHeaders().containsHeader(DashboardActions.HEADER));
+				request.getHeaders().containsHeader(DashboardActions.HEADER), null);
 		if (this.shared && isForEndpoint(converted.path(), request.getHeaders())) {
 			return Mono.empty();
 		}
-		return Mono.just((WebHandler) (current) -> handle(converted, current.getResponse()));
+		return Mono.just((WebHandler) (current) -> current.getPrincipal().map(converted::withUser).defaultIfEmpty(converted).flatMap((identified) -> handle(identified, current.getResponse())));
 	}
 
 	private static boolean isForEndpoint(String path, HttpHeaders headers) {

@@ -5,10 +5,13 @@
 
 package io.processhub.dashboard;
 
+import java.security.Principal;
 import java.util.Objects;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
+
+import io.processhub.diagnostics.OperatorAction;
 
 /**
  * A dashboard request, independent of the web stack.
@@ -19,9 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param parameters returns a query parameter, or {@code null} if it is missing
  * @param fromPage whether the request has the CSRF protection header, which only the
  * dashboard page can send
+ * @param user the authenticated user, if any
  */
 record DashboardRequest(String method, String mapping, String path, Function<String, @Nullable String> parameters,
-		boolean fromPage) {
+		boolean fromPage, @Nullable Principal user) {
 
 	/**
 	 * Return a query parameter, or an empty string if it is missing.
@@ -32,6 +36,14 @@ record DashboardRequest(String method, String mapping, String path, Function<Str
 
 	String hub() {
 		return parameter("hub");
+	}
+
+	DashboardRequest withUser(Principal user) {
+		return new DashboardRequest(this.method, this.mapping, this.path, this.parameters, this.fromPage, user);
+	}
+
+	String operator() {
+		return OperatorAction.operator("dashboard", this.user);
 	}
 
 	boolean isRead() {

@@ -21,6 +21,7 @@ import org.springframework.util.StreamUtils;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.core.ProcessHubs;
+import io.processhub.diagnostics.OperatorAction;
 
 /**
  * Handles dashboard requests for both the servlet and the reactive stack. Requests that
@@ -202,6 +203,11 @@ final class DashboardRoutes {
 		if (!this.hubs.ids().contains(request.hub())) {
 			return NOT_FOUND;
 		}
+		return new OperatorAction(request.path().replaceFirst("^/", ""), request.parameter("id"), request.operator())
+			.perform(this.hubs, request.hub(), () -> perform(request), DashboardResponse::status);
+	}
+
+	private DashboardResponse perform(DashboardRequest request) {
 		ProcessHubOperations hub = this.hubs.get(request.hub());
 		String id = request.parameter("id");
 		return DashboardActions.run(hub, request.path(), id, request.parameter("node"))

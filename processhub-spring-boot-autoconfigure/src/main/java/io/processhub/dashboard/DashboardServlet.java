@@ -84,7 +84,7 @@ public final class DashboardServlet extends HttpServlet {
 		boolean shared = info == null && !this.path.isEmpty();
 		return new DashboardRequest(request.getMethod(), shared ? this.path : request.getServletPath(),
 				shared ? request.getServletPath().substring(this.path.length()) : Objects.requireNonNullElse(info, ""),
-				request::getParameter, request.getHeader(DashboardActions.HEADER) != null);
+				request::getParameter, request.getHeader(DashboardActions.HEADER) != null, request.getUserPrincipal());
 	}
 
 	@Override

@@ -23,9 +23,10 @@ import io.processhub.MessageStatus;
  * @param confirmed the messages that the operator has seen, or {@code null} to select all
  * that match the filter
  * @param rate the maximum number of messages per second
+ * @param operator the origin of the request, for journals
  */
 public record BulkRequest(Action action, MessageStatus status, DeadLetterFilter filter,
-		@Nullable SelectionDigest confirmed, int rate) {
+		@Nullable SelectionDigest confirmed, int rate, String operator) {
 
 	private static final int DEFAULT_RATE = 1000;
 
@@ -45,7 +46,7 @@ public record BulkRequest(Action action, MessageStatus status, DeadLetterFilter 
 				"'rate' must be a positive whole number of messages per second");
 		return new BulkRequest(action, MessageStatus.FAILED, filter,
 				(confirm != null) ? SelectionDigest.parse(confirm) : null,
-				(rate != null) ? Integer.parseInt(rate) : DEFAULT_RATE);
+				(rate != null) ? Integer.parseInt(rate) : DEFAULT_RATE, "");
 	}
 
 	/**
@@ -57,7 +58,11 @@ public record BulkRequest(Action action, MessageStatus status, DeadLetterFilter 
 		Assert.isTrue(StringUtils.hasLength(message) && exception != null && (retrying || StatusWords.isDead(status)),
 				"Set the 'status' ('dead' or 'retrying'), the 'message' and the 'exception' of a group");
 		return new BulkRequest(Action.REPEAT, retrying ? MessageStatus.DELAYED : MessageStatus.FAILED,
-				new DeadLetterFilter(null, message, exception, null, null, null), null, Integer.MAX_VALUE);
+				new DeadLetterFilter(null, message, exception, null, null, null), null, Integer.MAX_VALUE, "");
+	}
+
+	public BulkRequest by(String operator) {
+		return new BulkRequest(this.action, this.status, this.filter, this.confirmed, this.rate, operator);
 	}
 
 	public boolean matches(MessageInfo message) {

@@ -36,6 +36,11 @@ public interface HubDiagnostics extends WarningSource {
 	DeadLetters deadLetters();
 
 	/**
+	 * Prepare the journal entries of an action that is about to be performed.
+	 */
+	CompletionStage<OperatorAction.Entries> journalEntries(OperatorAction action);
+
+	/**
 	 * Read the open requests of a process from the store, without activating the process.
 	 * @return completes with the requests, oldest first; empty if the process is not
 	 * stored

@@ -21,6 +21,7 @@ import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.HubReport;
 import io.processhub.diagnostics.MessageStatistics;
 import io.processhub.diagnostics.NodeReport;
+import io.processhub.diagnostics.OperatorAction;
 import io.processhub.diagnostics.ProcessLoad;
 import io.processhub.diagnostics.ProcessReport;
 import io.processhub.diagnostics.RequestSummary;
@@ -28,6 +29,7 @@ import io.processhub.diagnostics.RunningAttempts;
 import io.processhub.diagnostics.TaskOverview;
 import io.processhub.diagnostics.WarningSource;
 import io.processhub.engine.backlog.MessageGroups;
+import io.processhub.engine.messages.OperatorEntries;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.tasks.TaskDispatcher;
@@ -180,6 +182,12 @@ final class ReportCollector implements HubDiagnostics {
 	@Override
 	public ProcessInspector processes() {
 		return new ProcessInspector(this.hub, (task) -> (task != null) ? askAll(task, TIMEOUT) : nodes());
+	}
+
+	@Override
+	public CompletionStage<OperatorAction.Entries> journalEntries(OperatorAction action) {
+		return (this.hub.durable != null) ? new OperatorEntries(this.hub.durable.workflows()).prepare(action)
+				: CompletableFuture.completedStage(OperatorAction.Entries.NONE);
 	}
 
 }

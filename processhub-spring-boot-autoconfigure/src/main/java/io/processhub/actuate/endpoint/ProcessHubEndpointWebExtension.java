@@ -18,6 +18,7 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.Sanitizer;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -36,6 +37,7 @@ import io.processhub.StoredQuery;
 import io.processhub.core.ProcessHubs;
 import io.processhub.diagnostics.BulkRequest;
 import io.processhub.diagnostics.DeadLetterFilter;
+import io.processhub.diagnostics.OperatorAction;
 import io.processhub.diagnostics.StatusWords;
 
 /**
@@ -158,42 +160,58 @@ public class ProcessHubEndpointWebExtension {
 	public WebEndpointResponse<Object> runWith(@Selector String hub, @Selector String action, @Nullable String id,
 			@Nullable String node, @Nullable Duration deadline, @Nullable String status, @Nullable String message,
 			@Nullable String exception, @Nullable String cause, @Nullable String process, @Nullable String error,
-			@Nullable String before, @Nullable String confirm, @Nullable String rate) {
+			@Nullable String before, @Nullable String confirm, @Nullable String rate, SecurityContext security) {
+		String operator = operator(security);
 		return on(hub, (operations) -> switch (action) {
 			case HubCommands.RETRY_MESSAGES ->
-				this.letters.retry(hub, BulkRequest.forGroup(status, message, exception));
+				this.letters.retry(hub, BulkRequest.forGroup(status, message, exception).by(operator));
 			case DeadLetterRequestHandler.REPEAT, DeadLetterRequestHandler.DROP -> this.letters.start(hub, action,
-					DeadLetterFilter.parse(cause, message, exception, process, error, before), confirm, rate);
+					DeadLetterFilter.parse(cause, message, exception, process, error, before), confirm, rate, operator);
 			case DeadLetterRequestHandler.STOP -> this.letters.stop(hub, id);
-			default -> this.commands.run(operations, action, id, node, deadline);
+			default -> new OperatorAction(action, id, operator).perform(this.hubs, hub, () -> this.commands.run(operations, action, id, node, deadline), WebEndpointResponse::getStatus);
 		});
 	}
 
 	public WebEndpointResponse<Object> runWith(String hub, String action, @Nullable String id, @Nullable String node,
 			@Nullable Duration deadline, @Nullable String status, @Nullable String message,
 			@Nullable String exception) {
-		return runWith(hub, action, id, node, deadline, status, message, exception, null, null, null, null, null, null);
+		return runWith(hub, action, id, node, deadline, status, message, exception, null, null, null, null, null, null, SecurityContext.NONE);
 	}
 
 	@WriteOperation
 	public WebEndpointResponse<Object> start(@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String id,
 			@Nullable String type, @Nullable String argument, @Nullable String tag, @Nullable List<String> metadata,
-			@Nullable List<String> nodes, @Nullable List<String> labels) {
+			@Nullable List<String> nodes, @Nullable List<String> labels, SecurityContext security) {
 		return onProcess(path, id, (hub, processId) -> {
 			this.commands.start(hub, processId,
 					new HubCommands.StartRequest(type, argument, tag, metadata, nodes, labels));
+			new OperatorAction("start", processId, operator(security)).record(this.hubs, hub.hubId());
 			// Respond without a body if the process has already terminated
 			return hub.contains(processId) ? new WebEndpointResponse<>(process(hub, processId), CREATED)
 					: new WebEndpointResponse<>(CREATED);
 		});
 	}
 
+	public WebEndpointResponse<Object> start(String[] path, @Nullable String id, @Nullable String type, @Nullable String argument, @Nullable String tag, @Nullable List<String> metadata, @Nullable List<String> nodes, @Nullable List<String> labels) {
+		return start(path, id, type, argument, tag, metadata, nodes, labels, SecurityContext.NONE);
+	}
+
 	@DeleteOperation
-	public WebEndpointResponse<Object> stop(@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String id) {
+	public WebEndpointResponse<Object> stop(@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String id, SecurityContext security) {
 		return onProcess(path, id, (hub, processId) -> {
+			// Record the action first, because a stopped process gets no more entries
+			new OperatorAction("stop", processId, operator(security)).record(this.hubs, hub.hubId());
 			hub.stop(processId).join().orThrow();
 			return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
 		});
+	}
+
+	public WebEndpointResponse<Object> stop(String[] path, @Nullable String id) {
+		return stop(path, id, SecurityContext.NONE);
+	}
+
+	private static String operator(SecurityContext security) {
+		return OperatorAction.operator("endpoint", security.getPrincipal());
 	}
 
 	private ProcessDescriptor process(ProcessHubOperations hub, String id) {

@@ -18,8 +18,10 @@ import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
 import io.processhub.StoredPage;
 import io.processhub.diagnostics.BulkRequest;
+import io.processhub.diagnostics.OperatorAction;
 import io.processhub.engine.messages.MessageNotifier;
 import io.processhub.engine.messages.MessageTable;
+import io.processhub.engine.messages.OperatorEntries;
 import io.processhub.engine.messages.WorkflowMessages;
 import io.processhub.store.MessageStore;
 
@@ -110,10 +112,11 @@ public final class MessageBacklog {
 	 */
 	int changeAll(MessageStore store, String hub, BulkRequest request, List<MessageInfo> batch) {
 		List<Long> ids = batch.stream().map(MessageInfo::id).toList();
+		OperatorEntries journals = new OperatorEntries(this.messages);
 		if (request.action() == BulkRequest.Action.DROP) {
-			return this.messages.dropDeadLetters(store, hub, ids).size();
+			return journals.changeAll(hub, ids, new OperatorAction("drop-message", null, request.operator()), () -> this.messages.dropDeadLetters(store, hub, ids)).size();
 		}
-		Set<Long> repeated = store.repeatAll(hub, request.status(), ids);
+		Set<Long> repeated = journals.changeAll(hub, ids, new OperatorAction("repeat-message", null, request.operator()), () -> store.repeatAll(hub, request.status(), ids));
 		batch.stream().map(MessageInfo::processId).distinct().forEach(this.notifier::notifyRecipients);
 		return repeated.size();
 	}
