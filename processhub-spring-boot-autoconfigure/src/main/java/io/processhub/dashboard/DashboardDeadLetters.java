@@ -71,17 +71,20 @@ final class DashboardDeadLetters {
 	private CompletableFuture<DashboardResponse> start(DashboardRequest request, BulkRequest.Action action) {
 		BulkRequest bulk = BulkRequest.parse(action, filter(request), request.parameters().apply("confirm"),
 				request.parameters().apply("rate"));
-		return letters(request).start(bulk.by(request.operator()), after(START_TIMEOUT)).thenApply((progress) -> json(progress.toJson()));
+		return letters(request).start(bulk.by(request.operator()), after(START_TIMEOUT))
+			.thenApply((progress) -> json(progress.toJson()));
 	}
 
 	private CompletableFuture<DashboardResponse> retry(DashboardRequest request) {
 		BulkRequest group = BulkRequest.forGroup(request.parameter("status"), request.parameter("message"),
 				request.parameter("exception"));
-		return letters(request).start(group.by(request.operator()), after(DashboardStore.TIMEOUT.minusMillis(500))).thenApply((progress) -> {
-			String text = progress.changed() + ((progress.changed() == 1) ? " message is" : " messages are")
-					+ " delivered again." + (progress.isActive() ? " The others follow in the background." : "");
-			return DashboardResponse.text(progress.httpStatus(), Objects.requireNonNullElse(progress.reason(), text));
-		});
+		return letters(request).start(group.by(request.operator()), after(DashboardStore.TIMEOUT.minusMillis(500)))
+			.thenApply((progress) -> {
+				String text = progress.changed() + ((progress.changed() == 1) ? " message is" : " messages are")
+						+ " delivered again." + (progress.isActive() ? " The others follow in the background." : "");
+				return DashboardResponse.text(progress.httpStatus(),
+						Objects.requireNonNullElse(progress.reason(), text));
+			});
 	}
 
 	private DeadLetters letters(DashboardRequest request) {

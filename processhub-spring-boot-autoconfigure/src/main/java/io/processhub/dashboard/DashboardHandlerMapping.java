@@ -83,7 +83,10 @@ public final class DashboardHandlerMapping implements HandlerMapping, Ordered {
 		if (this.shared && isForEndpoint(converted.path(), request.getHeaders())) {
 			return Mono.empty();
 		}
-		return Mono.just((WebHandler) (current) -> current.getPrincipal().map(converted::withUser).defaultIfEmpty(converted).flatMap((identified) -> handle(identified, current.getResponse())));
+		return Mono.just((WebHandler) (current) -> current.getPrincipal()
+			.map(converted::withUser)
+			.defaultIfEmpty(converted)
+			.flatMap((identified) -> handle(identified, current.getResponse())));
 	}
 
 	private static boolean isForEndpoint(String path, HttpHeaders headers) {

@@ -41,8 +41,8 @@ public record OperatorAction(String name, @Nullable String id, String operator) 
 	}
 
 	/**
-	 * Perform the action, and record it if it succeeds. Blocks. An unavailable journal does
-	 * not prevent the action, which may be the remedy for an outage.
+	 * Perform the action, and record it if it succeeds. Blocks. An unavailable journal
+	 * does not prevent the action, which may be the remedy for an outage.
 	 * @param status returns the HTTP status of the response
 	 */
 	public <T> T perform(Object hubs, String hub, Supplier<T> action, ToIntFunction<T> status) {
@@ -75,7 +75,8 @@ public record OperatorAction(String name, @Nullable String id, String operator) 
 			return fallback;
 		}
 		catch (RuntimeException ex) {
-			logger.warn("The journal may lack the action '%s' on '%s' by %s: %s".formatted(this.name, this.id, this.operator, ErrorText.withRoot(ex)));
+			logger.warn("The journal may lack the action '%s' on '%s' by %s: %s".formatted(this.name, this.id,
+					this.operator, ErrorText.withRoot(ex)));
 			return fallback;
 		}
 	}

@@ -58,8 +58,7 @@ final class DurableParts {
 		HubEnginePorts ports = hub.ports;
 		MessageDeletions deletions = new MessageDeletions(context, table, hub.nodes, hub.requests);
 		BooleanSupplier olderNodes = () -> hub.nodes.cluster().protocol() < Protocol.REQUEST_OUTCOMES;
-		Journals journals = new Journals(context, hub.calls.journaled(), store.store().journal(),
-				table.policy().codec(), olderNodes);
+		Journals journals = new Journals(context, hub.calls.journaled(), store.store().journal(), table, olderNodes);
 		WorkflowMessages messages = new WorkflowMessages(context, table, deletions, journals, olderNodes,
 				() -> hub.messages().notifier());
 		MessageWriter writer = new MessageWriter(context, table);

@@ -172,6 +172,12 @@ public final class HandlerJournal {
 	 * commit
 	 */
 	void beforeSnapshot(boolean last) {
+		PendingMessage earlier = this.transactional;
+		if (last && earlier != null && !earlier.committed().isDone()) {
+			// A projection repeats its transaction after a lock, with the same pending
+			// messages
+			return;
+		}
 		Throwable error = last ? this.thrown : null;
 		PendingMessage pending = new PendingMessage(build(last ? outcomeOf(error) : Outcome.CHECKPOINTED, error),
 				false);

@@ -6,9 +6,14 @@
 package io.processhub.workflow;
 
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+
+import javax.sql.DataSource;
 
 import io.micrometer.observation.ObservationRegistry;
 import org.junit.jupiter.api.Nested;
@@ -24,6 +29,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -112,7 +120,7 @@ class JournalDatabaseTests {
 			this.cluster = new DatabaseCluster(this.setup, 1, (node) -> {
 				node.registerBean(Steps.class, () -> this.steps);
 				node.registerBean(ObservationRegistry.class, this.tracer::registry);
-				node.register(WorkflowDatabaseTests.Application.class, Observed.class, Booked.class);
+				node.register(WorkflowDatabaseTests.Application.class, Observed.class, Booked.class, Projected.class);
 			}, "test.backoff=10ms", "processhub.observations.enabled=true",
 					"processhub.store.jdbc.initialize-schema=always");
 			this.hub = this.cluster.bean(ProcessHubOperations.class);
@@ -180,6 +188,39 @@ class JournalDatabaseTests {
 			assertThat(entries.get(6).traceId()).hasSameSizeAs(trace).isNotEqualTo(trace);
 		}
 
+		@Test
+		void projectionThatMeetsALockIsRecordedOnce() throws SQLException {
+			this.hub.call("projected-1", "first").join();
+			CompletableFuture<Boolean> retried = new CompletableFuture<>();
+			this.cluster.bean(ConfigurableTransactionManager.class).addListener(new TransactionExecutionListener() {
+
+				@Override
+				public void beforeRollback(TransactionExecution transaction) {
+					retried.complete(true);
+				}
+
+			});
+			try (Connection other = this.cluster.bean(DataSource.class).getConnection()) {
+				other.setAutoCommit(false);
+				String hubId = this.cluster.database()
+					.jdbc()
+					.queryForObject("SELECT HUB_ID FROM PROCESSHUB_PROCESS WHERE PROCESS_ID = 'projected-1'",
+							String.class);
+				other.createStatement()
+					.execute(
+							"SELECT 1 FROM PROCESSHUB_PROCESS WHERE HUB_ID = '%s' AND PROCESS_ID = 'projected-1' FOR UPDATE"
+								.formatted(hubId));
+				// Only a commit with a key retries instead of waiting for the lock
+				CompletableFuture<?> call = this.hub.reference("projected-1")
+					.withIdempotencyKey("key")
+					.call("second", String.class);
+				assertThat(retried).succeedsWithin(Duration.ofSeconds(25));
+				other.rollback();
+				call.join();
+			}
+			assertThat(entries("projected-1")).hasSameSizeAs(this.cluster.database().ledger("projected-1")).hasSize(2);
+		}
+
 		List<JournalEntry> entries(String id) {
 			return this.hub.journal(JournalQuery.of(id).oldestFirst()).join().items();
 		}
@@ -188,6 +229,11 @@ class JournalDatabaseTests {
 
 	@HubProcess(value = "booked", onDemand = "booked-*", durable = Durability.STORE, journal = "30d")
 	static class Booked extends Clerk.Atomic {
+
+	}
+
+	@HubProcess(value = "projected", onDemand = "projected-*", durable = Durability.STORE, journal = "30d")
+	static class Projected extends Clerk.Listed {
 
 	}
 

@@ -74,8 +74,10 @@ class OperatorJournalTests {
 	}
 
 	@SpringBootTest(classes = Application.class, webEnvironment = WebEnvironment.RANDOM_PORT,
-			properties = { "server.address=127.0.0.1", "server.shutdown=immediate", "management.endpoints.web.exposure.include=processhub",
-					"management.endpoint.processhub.access=unrestricted", "processhub.dashboard.enabled=true", "processhub.dashboard.read-only=false" })
+			properties = { "server.address=127.0.0.1", "server.shutdown=immediate",
+					"management.endpoints.web.exposure.include=processhub",
+					"management.endpoint.processhub.access=unrestricted", "processhub.dashboard.enabled=true",
+					"processhub.dashboard.read-only=false" })
 	@AutoConfigureTestProcessHub
 	@DirtiesContext
 	abstract static class Cases {
@@ -105,7 +107,8 @@ class OperatorJournalTests {
 			this.tester.startNode("other");
 			send("POST", "/processhub/move?hub=default&node=other&id=" + ID, "", 200);
 			send("DELETE", ENDPOINT + "processes/" + ID, "", 204);
-			assertThat(actions()).containsExactly("start by anna (endpoint)", "move by anna (dashboard)", "stop by anna (endpoint)");
+			assertThat(actions()).containsExactly("start by anna (endpoint)", "move by anna (dashboard)",
+					"stop by anna (endpoint)");
 		}
 
 		@Test
@@ -116,7 +119,8 @@ class OperatorJournalTests {
 			send("POST", "/processhub/repeat-message?hub=default&id=" + id, "", 200);
 			message(MessageStatus.FAILED);
 			send("POST", ENDPOINT + "repeat-dead-letters", "{\"process\": \"" + ID + "\"}", 200, 202);
-			await().untilAsserted(() -> assertThat(actions()).containsExactly("repeat-message Clerk.Work #" + id + " by anna (dashboard)",
+			await().untilAsserted(() -> assertThat(actions()).containsExactly(
+					"repeat-message Clerk.Work #" + id + " by anna (dashboard)",
 					"repeat-message Clerk.Work #" + id + " by anna (endpoint)"));
 		}
 
@@ -136,14 +140,20 @@ class OperatorJournalTests {
 		}
 
 		private List<String> actions() {
-			return this.hub.journal(JournalQuery.of(ID).oldestFirst()).join().items().stream()
-				.filter((entry) -> entry.kind() == Kind.OPERATOR).map((entry) -> entry.name() + " by " + entry.sender()).toList();
+			return this.hub.journal(JournalQuery.of(ID).oldestFirst())
+				.join()
+				.items()
+				.stream()
+				.filter((entry) -> entry.kind() == Kind.OPERATOR)
+				.map((entry) -> entry.name() + " by " + entry.sender())
+				.toList();
 		}
 
 		private void send(String method, String path, String body, int... statuses) throws Exception {
 			HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + this.port + path))
 				.method(method, BodyPublishers.ofString(body))
-				.headers("Content-Type", "application/json", "X-ProcessHub", "true", HttpHeaders.AUTHORIZATION, "Basic " + HttpHeaders.encodeBasicAuth("anna", "password", null))
+				.headers("Content-Type", "application/json", "X-ProcessHub", "true", HttpHeaders.AUTHORIZATION,
+						"Basic " + HttpHeaders.encodeBasicAuth("anna", "password", null))
 				.build();
 			HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
 			assertThat(statuses).as(response.body()).contains(response.statusCode());

@@ -58,7 +58,8 @@ final class DeadLetterRequestHandler {
 	WebEndpointResponse<Object> start(String hub, String action, DeadLetterFilter filter, @Nullable String confirm,
 			@Nullable String rate, String operator) {
 		BulkRequest request = BulkRequest
-			.parse(DROP.equals(action) ? BulkRequest.Action.DROP : BulkRequest.Action.REPEAT, filter, confirm, rate).by(operator);
+			.parse(DROP.equals(action) ? BulkRequest.Action.DROP : BulkRequest.Action.REPEAT, filter, confirm, rate)
+			.by(operator);
 		return this.store.await(() -> start(hub, request, START_TIMEOUT), DeadLetterRequestHandler::started);
 	}
 

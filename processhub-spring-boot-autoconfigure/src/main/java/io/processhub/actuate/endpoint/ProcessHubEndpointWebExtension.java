@@ -168,14 +168,16 @@ public class ProcessHubEndpointWebExtension {
 			case DeadLetterRequestHandler.REPEAT, DeadLetterRequestHandler.DROP -> this.letters.start(hub, action,
 					DeadLetterFilter.parse(cause, message, exception, process, error, before), confirm, rate, operator);
 			case DeadLetterRequestHandler.STOP -> this.letters.stop(hub, id);
-			default -> new OperatorAction(action, id, operator).perform(this.hubs, hub, () -> this.commands.run(operations, action, id, node, deadline), WebEndpointResponse::getStatus);
+			default -> new OperatorAction(action, id, operator).perform(this.hubs, hub,
+					() -> this.commands.run(operations, action, id, node, deadline), WebEndpointResponse::getStatus);
 		});
 	}
 
 	public WebEndpointResponse<Object> runWith(String hub, String action, @Nullable String id, @Nullable String node,
 			@Nullable Duration deadline, @Nullable String status, @Nullable String message,
 			@Nullable String exception) {
-		return runWith(hub, action, id, node, deadline, status, message, exception, null, null, null, null, null, null, SecurityContext.NONE);
+		return runWith(hub, action, id, node, deadline, status, message, exception, null, null, null, null, null, null,
+				SecurityContext.NONE);
 	}
 
 	@WriteOperation
@@ -192,12 +194,15 @@ public class ProcessHubEndpointWebExtension {
 		});
 	}
 
-	public WebEndpointResponse<Object> start(String[] path, @Nullable String id, @Nullable String type, @Nullable String argument, @Nullable String tag, @Nullable List<String> metadata, @Nullable List<String> nodes, @Nullable List<String> labels) {
+	public WebEndpointResponse<Object> start(String[] path, @Nullable String id, @Nullable String type,
+			@Nullable String argument, @Nullable String tag, @Nullable List<String> metadata,
+			@Nullable List<String> nodes, @Nullable List<String> labels) {
 		return start(path, id, type, argument, tag, metadata, nodes, labels, SecurityContext.NONE);
 	}
 
 	@DeleteOperation
-	public WebEndpointResponse<Object> stop(@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String id, SecurityContext security) {
+	public WebEndpointResponse<Object> stop(@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String id,
+			SecurityContext security) {
 		return onProcess(path, id, (hub, processId) -> {
 			// Record the action first, because a stopped process gets no more entries
 			new OperatorAction("stop", processId, operator(security)).record(this.hubs, hub.hubId());

@@ -71,7 +71,9 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 			return invoker;
 		}
 		Map<String, OperationParameter> known = new TreeMap<>();
-		parameters.stream().filter((parameter) -> parameter.getType() != SecurityContext.class).forEach((parameter) -> known.put(parameter.getName(), parameter));
+		parameters.stream()
+			.filter((parameter) -> parameter.getType() != SecurityContext.class)
+			.forEach((parameter) -> known.put(parameter.getName(), parameter));
 		return (context) -> context.canResolve(WebServerNamespace.class)
 				? invoke(context, applicableParameters(context, known), invoker) : invoker.invoke(context);
 	}

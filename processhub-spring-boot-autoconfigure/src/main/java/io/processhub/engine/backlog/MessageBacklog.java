@@ -114,9 +114,14 @@ public final class MessageBacklog {
 		List<Long> ids = batch.stream().map(MessageInfo::id).toList();
 		OperatorEntries journals = new OperatorEntries(this.messages);
 		if (request.action() == BulkRequest.Action.DROP) {
-			return journals.changeAll(hub, ids, new OperatorAction("drop-message", null, request.operator()), () -> this.messages.dropDeadLetters(store, hub, ids)).size();
+			return journals
+				.changeAll(hub, ids, new OperatorAction("drop-message", null, request.operator()),
+						() -> this.messages.dropDeadLetters(store, hub, ids))
+				.size();
 		}
-		Set<Long> repeated = journals.changeAll(hub, ids, new OperatorAction("repeat-message", null, request.operator()), () -> store.repeatAll(hub, request.status(), ids));
+		Set<Long> repeated = journals.changeAll(hub, ids,
+				new OperatorAction("repeat-message", null, request.operator()),
+				() -> store.repeatAll(hub, request.status(), ids));
 		batch.stream().map(MessageInfo::processId).distinct().forEach(this.notifier::notifyRecipients);
 		return repeated.size();
 	}

@@ -72,6 +72,10 @@ final class DurableMessageSerializer {
 		this.checked = new JsonStateSerializer(codec, Object.class, Object.class);
 	}
 
+	StoreCodec codec() {
+		return this.codec;
+	}
+
 	/**
 	 * Serialize a message, and verify that it can be read back.
 	 * @param through the interface, if the message is an invocation of one of its methods

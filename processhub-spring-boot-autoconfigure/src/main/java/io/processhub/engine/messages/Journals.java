@@ -24,7 +24,6 @@ import io.processhub.state.JournalSettings;
 import io.processhub.store.JournalStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StoreCodec;
-import io.processhub.value.PeerVersions;
 
 /**
  * Provides the journals of processes, and writes the entries that belong to no save.
@@ -45,12 +44,12 @@ public final class Journals {
 
 	private final RateLimitedLog warnings;
 
-	public Journals(HubContext context, JournaledTypes types, @Nullable JournalStore store, StoreCodec codec,
+	public Journals(HubContext context, JournaledTypes types, @Nullable JournalStore store, MessageTable table,
 			BooleanSupplier olderNodes) {
 		this.context = context;
 		this.types = types;
 		this.store = store;
-		this.codec = codec.forHub(PeerVersions.CURRENT);
+		this.codec = table.serializer().codec();
 		this.olderNodes = olderNodes;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 	}

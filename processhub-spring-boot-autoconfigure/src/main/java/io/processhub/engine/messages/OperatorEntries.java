@@ -59,7 +59,8 @@ public final class OperatorEntries {
 			}
 			case "repeat-message", "drop-message" -> {
 				long message = Long.parseLong(id);
-				yield this.table.query((store, hub) -> toEntries(forMessages(hub, List.of(message), action).getOrDefault(message, List.of())));
+				yield this.table.query((store,
+						hub) -> toEntries(forMessages(hub, List.of(message), action).getOrDefault(message, List.of())));
 			}
 			default -> CompletableFuture.completedStage(Entries.NONE);
 		};
@@ -72,17 +73,22 @@ public final class OperatorEntries {
 	public Set<Long> changeAll(String hub, List<Long> ids, OperatorAction action, Supplier<Set<Long>> change) {
 		Map<Long, List<NewMessage>> entries = forMessages(hub, ids, action);
 		Set<Long> changed = change.get();
-		this.journals.append(ids.stream().filter(changed::contains).flatMap((id) -> entries.getOrDefault(id, List.of()).stream()).toList());
+		this.journals.append(ids.stream()
+			.filter(changed::contains)
+			.flatMap((id) -> entries.getOrDefault(id, List.of()).stream())
+			.toList());
 		return changed;
 	}
 
 	private CompletionStage<Entries> forProcess(String id, String name, OperatorAction action) {
 		return CompletableFuture.completedStage(toEntries(Stream.ofNullable(this.journals.of(id))
-			.map((journal) -> journal.entry(Kind.OPERATOR, name).sender(action.operator()).build()).toList()));
+			.map((journal) -> journal.entry(Kind.OPERATOR, name).sender(action.operator()).build())
+			.toList()));
 	}
 
 	private Entries toEntries(List<NewMessage> entries) {
-		return entries.isEmpty() ? Entries.NONE : () -> this.table.change((store, hub) -> this.journals.store().append(hub, entries));
+		return entries.isEmpty() ? Entries.NONE
+				: () -> this.table.change((store, hub) -> this.journals.store().append(hub, entries));
 	}
 
 	private Map<Long, List<NewMessage>> forMessages(String hub, List<Long> ids, OperatorAction action) {
@@ -93,7 +99,8 @@ public final class OperatorEntries {
 		Map<Long, List<NewMessage>> entries = new HashMap<>();
 		for (long id : ids) {
 			byte[] body = bodies.get(id);
-			Optional<MessageDocument> message = (body != null) ? this.table.serializer().tryParse(body) : this.messages.find(hub, id);
+			Optional<MessageDocument> message = (body != null) ? this.table.serializer().tryParse(body)
+					: this.messages.find(hub, id);
 			message.ifPresent((found) -> entries.put(id, forMessage(id, found, action)));
 		}
 		return entries;
@@ -104,11 +111,15 @@ public final class OperatorEntries {
 		WorkflowHeader header = message.workflow();
 		String recipient = (header != null) ? header.destination() : message.trace().get(JournalHeaders.RECIPIENT);
 		String requester = (header != null) ? header.requester() : null;
-		return Stream.concat(Stream.ofNullable(recipient), Stream.ofNullable(requester)).distinct()
-			.flatMap((process) -> Stream.ofNullable(this.journals.of(process))).map((journal) -> {
+		return Stream.concat(Stream.ofNullable(recipient), Stream.ofNullable(requester))
+			.distinct()
+			.flatMap((process) -> Stream.ofNullable(this.journals.of(process)))
+			.map((journal) -> {
 				EntryBuilder entry = journal.entry(Kind.OPERATOR, name).sender(action.operator());
-				return (journal.processId().equals(requester) ? MessageEntries.linkToRequest(entry, message) : entry).build();
-			}).toList();
+				return (journal.processId().equals(requester) ? MessageEntries.linkToRequest(entry, message) : entry)
+					.build();
+			})
+			.toList();
 	}
 
 }
