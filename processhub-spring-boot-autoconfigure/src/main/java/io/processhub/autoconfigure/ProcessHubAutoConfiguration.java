@@ -115,8 +115,8 @@ public final class ProcessHubAutoConfiguration {
 			HubEngineStrategies resolved = strategies.resolve(id, hub);
 			ProcessTypes.check(id, resolved, beans.types(), stored);
 			StrategyWarnings.warn(id, resolved, beans.types());
-			WorkflowStoreCheck.check(id, beans.types().values(), beanFactory.getBeanProvider(ProcessStore.class),
-					codecs);
+			WorkflowStoreCheck.check(id, beans.types().values(), hub.durability(),
+					beanFactory.getBeanProvider(ProcessStore.class), codecs);
 			HubEngineSettings settings = new HubSettingsMapper(id, resolved.distribution().isGuided(),
 					new StaticArguments(typedBinder, environment, id))
 				.map(hub, properties.nodeName(), properties.cluster(), beans);

@@ -33,8 +33,8 @@ final class WorkflowStoreCheck {
 	private WorkflowStoreCheck() {
 	}
 
-	static void check(String hub, Collection<ProcessType> types, ObjectProvider<ProcessStore> stores,
-			ObjectProvider<StoreCodec> codecs) {
+	static void check(String hub, Collection<ProcessType> types, DurabilityProperties durability,
+			ObjectProvider<ProcessStore> stores, ObjectProvider<StoreCodec> codecs) {
 		for (ProcessType type : types) {
 			boolean expires = type.onDemand() != null && type.onDemand().expireAfter() != null;
 			if ((expires || type.states().projection() != null)
@@ -45,7 +45,7 @@ final class WorkflowStoreCheck {
 						USE_JDBC + "let your store implement WorkflowProcessStore.");
 			}
 			if (type.states().journal() != null) {
-				checkJournal(hub, type, stores.getIfAvailable());
+				checkJournal(hub, type, durability, stores.getIfAvailable());
 			}
 			TaskType task = TaskType.of(type);
 			if (task != null) {
@@ -60,7 +60,15 @@ final class WorkflowStoreCheck {
 		}
 	}
 
-	private static void checkJournal(String hub, ProcessType type, @Nullable ProcessStore store) {
+	private static void checkJournal(String hub, ProcessType type, DurabilityProperties durability,
+			@Nullable ProcessStore store) {
+		if (durability.whenStoreFails() == DurabilityProperties.WhenStoreFails.CLUSTER) {
+			throw new HubConfigurationException(hub,
+					"The process type '%s' has a journal, and therefore cannot continue without its database."
+						.formatted(type.currentName()),
+					"Set 'processhub.hubs.%s.durability.when-store-fails' to 'wait', move the type to another hub, or remove 'journal'."
+						.formatted(hub));
+		}
 		String description = "The process type '%s' has a journal, which its store cannot keep."
 			.formatted(type.currentName());
 		JournalStore journal = (store != null) ? store.journal() : null;

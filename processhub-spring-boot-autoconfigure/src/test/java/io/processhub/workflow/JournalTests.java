@@ -209,6 +209,16 @@ class JournalTests extends AbstractWorkflowTests {
 	}
 
 	@Test
+	void reusedIdGetsOnlyTheLaterAttemptsOfAnErasedProcess() {
+		this.steps.on("a", throwing(new IOException()));
+		ask(ID, (context) -> context.request(new Job("a")));
+		this.hub.stop(List.of(ID), StopOptions.defaults().withErase(true)).join().orThrow();
+		this.hub.call(ID, "again").join();
+		advance(50);
+		assertThat(lines(ID)).containsExactly("CALL String SUCCEEDED", "ATTEMPT Jobs.Job FAILED #2 IOException");
+	}
+
+	@Test
 	void expiryRemovesTheJournal() {
 		this.hub.call(ATOMIC, "a").join();
 		assertThat(entries(ATOMIC)).hasSize(1);

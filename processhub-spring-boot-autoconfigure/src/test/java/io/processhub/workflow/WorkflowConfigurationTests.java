@@ -100,6 +100,14 @@ class WorkflowConfigurationTests {
 	}
 
 	@Test
+	void journalIsRefusedIfProcessesContinueWithoutTheStore() {
+		assertRefused(
+				this.runner.withUserConfiguration(JournalTests.Journaled.class)
+					.withPropertyValues("processhub.hubs.default.durability.when-store-fails=cluster"),
+				"cannot continue without its database");
+	}
+
+	@Test
 	void taskNeedsAStore() {
 		assertRefused(this.withoutStore.withUserConfiguration(Jobs.class), "needs a store");
 	}
