@@ -25,6 +25,7 @@ import io.processhub.MessageStatus;
  * @param capped the statuses for which the store has more tasks than were counted
  * @param oldestAge the time since the oldest due task was submitted, or {@code null} if
  * none is due
+ * @param oldestRetryingAge the same for the tasks whose next attempt is not due yet
  * @param longestWait the longest time for which a task has been due, without its delay
  * and earlier attempts
  * @param progress the progress of the queues, or {@code null} if this node does not have
@@ -32,8 +33,8 @@ import io.processhub.MessageStatus;
  * @param paused whether the task is paused
  */
 public record TaskBacklog(String name, String type, long waiting, long delayed, long retrying, long dead,
-		Set<MessageStatus> capped, @Nullable Duration oldestAge, Duration longestWait, @Nullable Progress progress,
-		boolean paused) {
+		Set<MessageStatus> capped, @Nullable Duration oldestAge, @Nullable Duration oldestRetryingAge,
+		Duration longestWait, @Nullable Progress progress, boolean paused) {
 
 	/**
 	 * The evidence on whether the queues of a task advance.

@@ -10,9 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sums up the figures of one task over its nodes and its former names, and converts them
@@ -62,20 +65,24 @@ final class TaskJson {
 			case DELAYED -> Stream.of("delayed", "retrying");
 			case FAILED -> Stream.of("dead");
 		}).distinct().sorted().toList();
-		Long oldest = backlogs().flatMap((task) -> Stream.ofNullable(task.oldestAge()))
-			.map(Duration::toMillis)
-			.max(Long::compare)
-			.orElse(null);
 		double rate = this.reports.stream().mapToDouble(TaskReport::rate).sum();
 		return ReportJson.object("type", this.reports.get(0).backlog().type(), "waiting", sum(TaskBacklog::waiting),
 				"delayed", sum(TaskBacklog::delayed), "retrying", sum(TaskBacklog::retrying), "dead",
-				sum(TaskBacklog::dead), "capped", capped, "oldestAgeMillis", oldest, "attemptsPerSecond",
+				sum(TaskBacklog::dead), "capped", capped, "oldestAgeMillis", maxMillis(TaskBacklog::oldestAge),
+				"oldestRetryingAgeMillis", maxMillis(TaskBacklog::oldestRetryingAge), "attemptsPerSecond",
 				Math.round(100 * rate) / 100.0, "stalled", this.reports.stream().anyMatch(TaskReport::stalled),
 				"paused", backlogs().anyMatch(TaskBacklog::paused));
 	}
 
 	private Stream<TaskBacklog> backlogs() {
 		return this.reports.stream().map(TaskReport::backlog);
+	}
+
+	private @Nullable Long maxMillis(Function<TaskBacklog, @Nullable Duration> age) {
+		return backlogs().flatMap((task) -> Stream.ofNullable(age.apply(task)))
+			.map(Duration::toMillis)
+			.max(Long::compare)
+			.orElse(null);
 	}
 
 	private long sum(ToLongFunction<TaskBacklog> count) {

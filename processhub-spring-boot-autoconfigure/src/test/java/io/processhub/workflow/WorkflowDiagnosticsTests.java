@@ -85,6 +85,8 @@ class WorkflowDiagnosticsTests extends AbstractWorkflowTests {
 		assertThat(JsonPath.<List<Object>>read(overview, "$.tasks[*].queued[*]"))
 			.extracting("requester", "status", "error")
 			.containsExactly(tuple(REQUESTER, "retrying", "java.io.IOException: Unavailable"));
+		advance(12);
+		assertThat(task("Jobs.Job")).containsEntry("oldestRetryingAgeMillis", 12_000L);
 	}
 
 	@Test

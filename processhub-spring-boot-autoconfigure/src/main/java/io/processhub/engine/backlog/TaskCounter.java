@@ -54,6 +54,8 @@ final class TaskCounter {
 
 	private long oldestSentAt = Long.MAX_VALUE;
 
+	private long oldestRetryingSentAt = Long.MAX_VALUE;
+
 	/**
 	 * Create a counter.
 	 * @param queueType the type of the queues, or {@code null} if this node does not have
@@ -78,6 +80,7 @@ final class TaskCounter {
 		}
 		else if (task.attempts() > 0) {
 			this.retrying++;
+			this.oldestRetryingSentAt = Math.min(this.oldestRetryingSentAt, task.sentAt().toEpochMilli());
 		}
 		else {
 			this.delayed++;
@@ -104,14 +107,17 @@ final class TaskCounter {
 			// The pause must not count as a stall after the task has been resumed
 			this.heads.clear();
 		}
-		Duration age = (this.waiting > 0) ? Duration.ofMillis(Math.max(0, clock.sharedTimeMillis() - this.oldestSentAt))
-				: null;
 		Duration longestWait = this.dueTimes.finish((previous != null) ? previous.dueTimes : null,
 				!this.capped.contains(MessageStatus.WAITING), clock.sharedTimeMillis());
 		return new TaskBacklog(this.name, TaskType.PREFIX + this.name, this.waiting, this.delayed, this.retrying,
-				this.dead, Set.copyOf(this.capped), age, longestWait,
+				this.dead, Set.copyOf(this.capped), ageOf(this.oldestSentAt, clock),
+				ageOf(this.oldestRetryingSentAt, clock), longestWait,
 				(this.threshold != null && !paused) ? compare(previous, this.threshold, clock.nanoTime()) : null,
 				paused);
+	}
+
+	private static @Nullable Duration ageOf(long sentAt, HubScheduler clock) {
+		return (sentAt != Long.MAX_VALUE) ? Duration.ofMillis(Math.max(0, clock.sharedTimeMillis() - sentAt)) : null;
 	}
 
 	private TaskBacklog.Progress compare(@Nullable TaskCounter previous, Duration threshold, long now) {

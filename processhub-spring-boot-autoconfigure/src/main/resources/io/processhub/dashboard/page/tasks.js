@@ -8,7 +8,7 @@ import { ago, count, period, time } from "./words.js";
 
 const REFRESH_MILLIS = 2000;
 
-const mark = (status) => element("span", { className: `task-status is-${status}` }, status);
+const mark = (status) => element("span", { className: `pill task-status is-${status}` }, status);
 const button = (text, label, key, onclick) => element("button", { type: "button", className: "action", "aria-label": label, "data-key": key, onclick }, text);
 
 export class TaskPage {
@@ -116,6 +116,7 @@ function figures(task) {
 	const size = (status) => status in task ? figure(count(task[status]) + (task.capped?.includes(status) ? "+" : ""), status, task[status] > 0 ? status : "") : null;
 	return element("ul", { className: "counts" }, ["running", "hung", "waiting", "delayed", "retrying", "dead"].map(size),
 			task.waiting > 0 ? figure(period(task.oldestAgeMillis), "oldest waiting") : null,
+			task.retrying > 0 ? figure(period(task.oldestRetryingAgeMillis), "oldest retrying") : null,
 			"attemptsPerSecond" in task ? figure(amount(task.attemptsPerSecond), "attempts per second") : null);
 }
 
