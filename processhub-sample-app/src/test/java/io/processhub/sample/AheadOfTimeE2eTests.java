@@ -33,8 +33,8 @@ class AheadOfTimeE2eTests {
 		assertThat(cluster.nodes())
 			.allSatisfy((node) -> assertThat(node.log()).contains("Starting AOT-processed SampleApplication",
 					"Hub 'default' started on 127.0.0.1:",
-					"types [device, exchange, order, outage, processhub.task:charge, processhub.task:refund, replay, "
-							+ "room, warehouse]; distribution consistent-hashing,"));
+					"types [device, exchange, order, outage, replay, room, warehouse]; tasks [charge, refund]; "
+							+ "distribution consistent-hashing,"));
 		cluster.node(0).post("/api/devices?count=%d&prefix=aot".formatted(DEVICES)).expect(HttpStatus.CREATED);
 		for (int i = 0; i < DEVICES; i++) {
 			cluster.node(i % 2).post("/api/devices/aot-" + i + "/increments").expect(HttpStatus.OK);

@@ -6,10 +6,11 @@
 package io.processhub.autoconfigure;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -24,6 +25,7 @@ import io.processhub.engine.HubEngine;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.TransactionListener;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -64,11 +66,22 @@ final class ConfiguredHub implements ManagedHub {
 		this.scheduler = scheduler;
 		this.stopTimeout = stopTimeout;
 		this.acceptsProcesses = acceptsProcesses;
-		this.description = ("types %s; distribution %s, redundancy %s, migration %s, synchronization %s, "
+		this.description = ("%s; distribution %s, redundancy %s, migration %s, synchronization %s, "
 				+ "partition-tolerance %s")
-			.formatted(new TreeSet<>(types.keySet()), properties.distribution().strategy(),
-					properties.redundancy().strategy(), properties.migration().strategy(),
-					properties.synchronization().strategy(), properties.partitionTolerance().strategy());
+			.formatted(describe(types), properties.distribution().strategy(), properties.redundancy().strategy(),
+					properties.migration().strategy(), properties.synchronization().strategy(),
+					properties.partitionTolerance().strategy());
+	}
+
+	private static String describe(Map<String, ProcessType> types) {
+		List<String> tasks = types.values()
+			.stream()
+			.flatMap((type) -> Stream.ofNullable(TaskType.of(type)))
+			.map(TaskType::name)
+			.sorted()
+			.toList();
+		return "types " + types.keySet().stream().filter((name) -> !name.startsWith(TaskType.PREFIX)).sorted().toList()
+				+ (tasks.isEmpty() ? "" : "; tasks " + tasks);
 	}
 
 	// Allow two thirds of Spring's shutdown phase timeout for stop(). The remaining third
