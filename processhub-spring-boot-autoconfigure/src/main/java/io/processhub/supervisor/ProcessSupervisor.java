@@ -666,13 +666,33 @@ public final class ProcessSupervisor {
 	 */
 	public CompletionStage<Void> stopWithoutEntry(String id, long epoch, boolean mayReturn) {
 		Map<String, Long> instance = Map.of(id, epoch);
-		Cell cell = this.context.cells.get(id);
-		if (cell != null && cell.type().idle(id) != null) {
+		if (supportsPassivation(id)) {
 			return stop(instance, StopReason.FENCED);
 		}
 		if (!mayReturn) {
 			return stop(instance, StopReason.STOPPED);
 		}
+		return fenceUnlessStopped(instance);
+	}
+
+	/**
+	 * Stop an instance whose process has been removed permanently. An instance that
+	 * supports passivation first waits for the stop request that accompanies the removal.
+	 * Fencing that instance would retry its current call, which would create the process
+	 * again.
+	 * @return completes when the instance has stopped
+	 */
+	public CompletionStage<Void> stopRemoved(String id, long epoch) {
+		Map<String, Long> instance = Map.of(id, epoch);
+		return supportsPassivation(id) ? fenceUnlessStopped(instance) : stop(instance, StopReason.STOPPED);
+	}
+
+	private boolean supportsPassivation(String id) {
+		Cell cell = this.context.cells.get(id);
+		return cell != null && cell.type().idle(id) != null;
+	}
+
+	private CompletionStage<Void> fenceUnlessStopped(Map<String, Long> instance) {
 		CompletableFuture<Boolean> waited = new CompletableFuture<>();
 		this.context.scheduler.schedule(STOP_REQUEST_TIMEOUT, () -> waited.complete(true));
 		return waited.thenCompose((elapsed) -> stop(instance, StopReason.FENCED));

@@ -132,8 +132,11 @@ public final class InstanceReview {
 				if (elsewhere != null) {
 					this.supervisor.stop(Map.of(process, here.epoch()), StopReason.FENCED);
 				}
+				else if (change.incarnation() != 0) {
+					this.supervisor.stopRemoved(process, here.epoch());
+				}
 				else {
-					this.supervisor.stopWithoutEntry(process, here.epoch(), replicated && change.incarnation() == 0);
+					this.supervisor.stopWithoutEntry(process, here.epoch(), replicated);
 				}
 			});
 		}
