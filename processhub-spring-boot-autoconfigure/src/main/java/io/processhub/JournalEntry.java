@@ -174,6 +174,11 @@ public interface JournalEntry {
 		OPERATOR,
 
 		/**
+		 * A {@code stop} or {@code reset} of the hub's API is about to delete the state.
+		 */
+		STOP,
+
+		/**
 		 * The entry is damaged, or has a kind that this release does not know.
 		 */
 		OTHER

@@ -55,6 +55,8 @@ import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
 import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.WarningSource;
+import io.processhub.engine.lifecycle.StopPreparation;
+import io.processhub.engine.messages.StopRecorder;
 import io.processhub.engine.routing.CallFuture;
 import io.processhub.engine.routing.RoutedMessage;
 import io.processhub.engine.routing.StreamRequest;
@@ -274,7 +276,7 @@ public final class HubEngine {
 	}
 
 	public CompletableFuture<StopResult> stopProcesses(Collection<String> ids, StopOptions options) {
-		return withQuorum((hub) -> hub.commands.stop(ids, options));
+		return withQuorum((hub) -> hub.commands.stop(ids, options, stopRecorder(hub, "stop")));
 	}
 
 	public CompletableFuture<StopResult> eraseProcesses(Collection<String> ids, StopOptions options) {
@@ -296,7 +298,12 @@ public final class HubEngine {
 	}
 
 	public CompletableFuture<Void> reset(String id) {
-		return withQuorum((hub) -> result(hub, hub.reset.reset(id)));
+		return withQuorum((hub) -> result(hub, hub.reset.reset(id, stopRecorder(hub, "reset"))));
+	}
+
+	private static StopPreparation stopRecorder(HubParts hub, String operation) {
+		return (hub.durable == null || hub.calls.journaled().isEmpty()) ? StopPreparation.NONE
+				: new StopRecorder(hub.context, hub.durable.workflows(), operation, hub.calls.journaled().sender());
 	}
 
 	public CompletableFuture<Void> rebalance() {

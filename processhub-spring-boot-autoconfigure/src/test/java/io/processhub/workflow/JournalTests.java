@@ -199,6 +199,24 @@ class JournalTests extends AbstractWorkflowTests {
 	}
 
 	@Test
+	void resetAndStopAreRecordedUnlessTheProcessIsErased() {
+		this.hub.call(ID, "a").join();
+		this.hub.reset(ID).join();
+		advance(200);
+		assertThat(this.hub.contains(ID)).isFalse();
+		ask(REQUESTER, (context) -> this.hub.stop(ID).join().orThrow());
+		this.hub.stop(List.of(ID, REQUESTER), StopOptions.defaults()).join();
+		assertThat(lines(ID)).containsExactly("CALL String SUCCEEDED", "STOP reset SUCCEEDED", "STOP stop SUCCEEDED");
+		assertThat(entries(ID)).extracting(JournalEntry::sender)
+			.endsWith("node:" + this.hub.localNode().name(), REQUESTER);
+		assertThat(entries(REQUESTER)).isEmpty();
+		this.hub.call(ID, "b").join();
+		this.hub.stop(List.of(ID), StopOptions.defaults().withErase(true)).join().orThrow();
+		this.hub.stop(ID).join();
+		assertThat(entries(ID)).isEmpty();
+	}
+
+	@Test
 	void erasedJournalGetsNoEntriesFromEarlierRequests() {
 		this.steps.on("a", throwing(new IOException()));
 		ask(ID, (context) -> context.request(new Job("a")));

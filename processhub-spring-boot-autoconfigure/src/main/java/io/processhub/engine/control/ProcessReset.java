@@ -16,6 +16,7 @@ import io.processhub.StartOptions;
 import io.processhub.StopOptions;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.lifecycle.ProcessCommands;
+import io.processhub.engine.lifecycle.StopPreparation;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
@@ -49,13 +50,13 @@ public final class ProcessReset {
 	 * @return a stage that completes when the process is running, and fails if it does
 	 * not exist
 	 */
-	public CompletionStage<Void> reset(String id) {
+	public CompletionStage<Void> reset(String id, StopPreparation preparation) {
 		Duration timeout = StartOptions.defaults().timeout();
 		long deadline = this.context.now() + timeout.toNanos();
 		return this.readiness.whenViewCurrent(timeout)
 			.thenCompose((certain) -> TimeLimit.withDirectoryDeadline(this.context,
 					this.synchronizer.learn(List.of(id)), deadline))
-			.thenCompose((records) -> reset(id,
+			.thenCompose((records) -> reset(id, preparation,
 					records.stream().filter((record) -> record.id().equals(id)).findFirst().orElse(null)));
 	}
 
@@ -64,8 +65,8 @@ public final class ProcessReset {
 	 * @param record the directory record, or {@code null} if the process is passivated,
 	 * in which case it is only stopped and the next message starts it
 	 */
-	private CompletionStage<Void> reset(String id, @Nullable ProcessRecord record) {
-		return this.commands.stop(List.of(id), StopOptions.defaults()).thenCompose((stopped) -> {
+	private CompletionStage<Void> reset(String id, StopPreparation preparation, @Nullable ProcessRecord record) {
+		return this.commands.stop(List.of(id), StopOptions.defaults(), preparation).thenCompose((stopped) -> {
 			stopped.orThrow();
 			if (record == null) {
 				return CompletableFuture.completedStage(null);

@@ -420,6 +420,11 @@ public final class ProcessCommands {
 	}
 
 	public CompletableFuture<StopResult> stop(Collection<String> ids, StopOptions options) {
+		return stop(ids, options, StopPreparation.NONE);
+	}
+
+	public CompletableFuture<StopResult> stop(Collection<String> ids, StopOptions options,
+			StopPreparation preparation) {
 		ids.forEach(this.specs::checkId);
 		CallFuture<StopResult> result = new CallFuture<>(this.calls);
 		List<String> distinct = ids.stream().distinct().toList();
@@ -429,7 +434,8 @@ public final class ProcessCommands {
 		}
 		long from = this.context.now();
 		return result.follow(this.readiness.whenViewCurrent(options.timeout())
-			.thenCompose((certain) -> this.stopper.stop(distinct, from + options.timeout().toNanos()))
+			.thenCompose((certain) -> preparation.prepare(distinct, options.timeout()))
+			.thenCompose((prepared) -> this.stopper.stop(distinct, from + options.timeout().toNanos()))
 			.exceptionally((failure) -> new StopResult(this.context.hubId(), Set.of(), errors(distinct, failure)))
 			.thenApply((stopped) -> {
 				log(options.disableLogging(), "stopped", stopped.stopped().size(), stopped.errors(), from);

@@ -58,8 +58,14 @@ public final class JournaledTypes {
 			return null;
 		}
 		ProcessType type = typeOf(recipient);
-		return (type == null || type.states().journal() != null)
-				? Objects.requireNonNullElse(this.supervisor.callers().currentProcess(), this.nodeAsSender) : null;
+		return (type == null || type.states().journal() != null) ? sender() : null;
+	}
+
+	/**
+	 * Return the name of the calling code.
+	 */
+	public String sender() {
+		return Objects.requireNonNullElse(this.supervisor.callers().currentProcess(), this.nodeAsSender);
 	}
 
 	private @Nullable ProcessType typeOf(String id) {
