@@ -48,6 +48,10 @@ final class DashboardDeadLetters {
 	}
 
 	DashboardResponse progress(DashboardRequest request) {
+		if (request.parameter("id").isEmpty()) {
+			return this.store
+				.await(() -> letters(request).active().thenApply((active) -> json(BulkProgress.listToJson(active))));
+		}
 		return this.store
 			.await(() -> letters(request).progress(request.parameter("id")).thenApply(DashboardDeadLetters::found));
 	}

@@ -7,6 +7,7 @@ package io.processhub.diagnostics;
 
 import java.net.HttpURLConnection;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -46,6 +47,10 @@ public record BulkProgress(String id, BulkRequest.Action action, Status status, 
 		return ReportJson.object("id", this.id, "action", this.action.name().toLowerCase(Locale.ROOT), "status",
 				this.status.name().toLowerCase(Locale.ROOT), "total", this.total, "changed", this.changed, "updatedAt",
 				this.updatedAt.toString(), "reason", this.reason);
+	}
+
+	public static Map<String, Object> listToJson(List<BulkProgress> operations) {
+		return ReportJson.object("operations", operations.stream().map(BulkProgress::toJson).toList());
 	}
 
 	/**

@@ -22,7 +22,7 @@ import io.processhub.MessageInfo;
  * @param cause the {@linkplain FailureCause#id() id of a cause}
  * @param message the name of the message
  * @param exception the class of the exception
- * @param process the id of the recipient
+ * @param process the id of the recipient, or the name of a task
  * @param error a part of the error text
  * @param before the time before which the message was sent
  */
@@ -64,7 +64,8 @@ public record DeadLetterFilter(@Nullable String cause, @Nullable String message,
 
 	public boolean matches(MessageInfo letter) {
 		return (this.message == null || this.message.equals(letter.name()))
-				&& (this.process == null || this.process.equals(letter.processId()))
+				&& (this.process == null || this.process.equals(letter.processId())
+						|| this.process.equals(TaskQueueIds.taskOf(letter.processId())))
 				&& (this.before == null || letter.sentAt().isBefore(this.before)) && matchesError(letter);
 	}
 

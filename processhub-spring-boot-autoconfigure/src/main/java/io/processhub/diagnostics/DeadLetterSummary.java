@@ -43,9 +43,9 @@ public record DeadLetterSummary(SelectionDigest selection, boolean complete, Lis
 
 	private Map<String, Object> toJson(MessageInfo letter, @Nullable String requester) {
 		// The id is a string, because it may exceed the precision of a JavaScript number
-		return ReportJson.object("id", String.valueOf(letter.id()), "process", letter.processId(), "requester",
-				requester, "name", letter.name(), "sentAt", letter.sentAt().toString(), "attempts", letter.attempts(),
-				"error", letter.error());
+		return ReportJson.object("id", String.valueOf(letter.id()), "process", letter.processId(), "task",
+				TaskQueueIds.taskOf(letter.processId()), "requester", requester, "name", letter.name(), "sentAt",
+				letter.sentAt().toString(), "attempts", letter.attempts(), "error", letter.error());
 	}
 
 	/**

@@ -5,6 +5,7 @@
 
 package io.processhub.diagnostics;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -27,6 +28,11 @@ public interface DeadLetters {
 	 * Return the progress of an operation of any node.
 	 */
 	CompletableFuture<Optional<BulkProgress>> progress(String id);
+
+	/**
+	 * Return the operations of all nodes that have not ended.
+	 */
+	CompletableFuture<List<BulkProgress>> active();
 
 	/**
 	 * Ask an operation of any node to stop.

@@ -37,7 +37,7 @@ public final class ProcessJson {
 	public static Map<String, Object> of(ProcessReport report, boolean showContents) {
 		ProcessReport.Stored stored = Objects.requireNonNullElse(report.stored(), ProcessReport.Stored.NOTHING);
 		Map<String, Object> json = ReportJson.object("id", report.id(), "time", text(report.time()), "status",
-				status(report), "stored", stored.info() != null);
+				status(report), "stored", (report.stored() != null) ? stored.info() != null : null);
 		StoredProcessInfo row = stored.info();
 		if (row != null) {
 			json.putAll(ReportJson.object("type", row.type(), "tag", row.tag(), "node", row.node(), "changedAt",
@@ -45,7 +45,8 @@ public final class ProcessJson {
 		}
 		ProcessInfo active = report.active();
 		if (active != null) {
-			json.putAll(ReportJson.object("type", active.type(), "tag", active.tag(), "node", active.node().name()));
+			json.putAll(ReportJson.object("type", active.type(), "tag", active.tag(), "node",
+					isOnUnknownNode(active) ? null : active.node().name()));
 		}
 		report.nodes().forEach((node) -> addLoad(json, report.id(), node));
 		ProcessReport.Result result = stored.result();
@@ -65,13 +66,18 @@ public final class ProcessJson {
 		ProcessInfo active = report.active();
 		if (active != null) {
 			ProcessState state = active.instance().state();
-			return (state == ProcessState.RUNNING) ? "active" : label(state);
+			return (state != ProcessState.RUNNING) ? label(state) : isOnUnknownNode(active) ? "unreachable" : "active";
 		}
 		if (report.stored() == null) {
 			return "unknown";
 		}
 		StoredProcessInfo row = report.stored().info();
 		return (row == null) ? "absent" : row.asleep() ? "passivated" : "unassigned";
+	}
+
+	private static boolean isOnUnknownNode(ProcessInfo process) {
+		// A node that is missing from the local view has its id in place of a name
+		return process.node().name().equals(process.node().id());
 	}
 
 	private static void addLoad(Map<String, Object> json, String id, HubReport.Node node) {

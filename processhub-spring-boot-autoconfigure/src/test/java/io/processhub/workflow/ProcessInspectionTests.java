@@ -21,7 +21,11 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
+import io.processhub.HubNode;
+import io.processhub.ProcessInfo;
 import io.processhub.core.ProcessHubs;
+import io.processhub.diagnostics.DeadLetterFilter;
+import io.processhub.diagnostics.DeadLetterSummary;
 import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.MessageReport;
 import io.processhub.diagnostics.ProcessInspection;
@@ -36,6 +40,8 @@ import io.processhub.workflow.Jobs.Job;
 import static io.processhub.workflow.Steps.throwing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link ProcessInspection}.
@@ -133,6 +139,35 @@ class ProcessInspectionTests extends AbstractWorkflowTests {
 			.map((prefix) -> inspection().findPassivated(prefix).toCompletableFuture().join()))
 			.containsExactly(List.of(REQUESTER), List.of(REQUESTER), List.of());
 		assertThat(this.hub.contains(REQUESTER)).isFalse();
+	}
+
+	@Test
+	void reportDuringAnOutageOmitsUnknownValues() {
+		log(REQUESTER);
+		ProcessReport report = inspection().inspect(REQUESTER).toCompletableFuture().join();
+		ProcessInfo lost = mock();
+		given(lost.instance()).willReturn(this.hub.lookup(REQUESTER).orElseThrow().instance());
+		given(lost.node()).willReturn(new HubNode("43129f8d", "43129f8d"));
+		assertThat(ProcessJson
+			.of(new ProcessReport(REQUESTER, report.time(), lost, report.stored(), List.of(), List.of()), false))
+			.containsEntry("status", "unreachable")
+			.containsEntry("node", this.hub.localNode().name());
+		assertThat(ProcessJson.of(new ProcessReport(REQUESTER, report.time(), lost, null, List.of(), List.of()), false))
+			.doesNotContainKeys("stored", "node");
+	}
+
+	@Test
+	void deadLetterOfATaskHasTheNameOfTheTask() {
+		this.steps.on("a", Steps.throwing(new IllegalStateException()));
+		this.hub.submit(new Jobs.Job("a")).join();
+		advance(50);
+		DeadLetterSummary summary = HubDiagnostics.of(this.hubs, this.hub.hubId())
+			.deadLetters()
+			.summarize(DeadLetterFilter.parse(null, null, null, "Jobs.Job", null, null))
+			.join();
+		assertThat(JsonPath.<List<String>>read(summary.toJson(inspection()).toCompletableFuture().join(),
+				"$.letters[*].task"))
+			.containsExactly("Jobs.Job");
 	}
 
 	private Map<String, Object> message() {

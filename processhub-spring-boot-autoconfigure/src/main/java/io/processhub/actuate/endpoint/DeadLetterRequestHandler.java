@@ -70,7 +70,10 @@ final class DeadLetterRequestHandler {
 	}
 
 	WebEndpointResponse<Object> progress(String hub, @Nullable String id) {
-		return this.store.await(() -> letters(hub).progress((id != null) ? id : ""), DeadLetterRequestHandler::found);
+		if (id == null) {
+			return this.store.await(() -> letters(hub).active(), (active) -> ok(BulkProgress.listToJson(active)));
+		}
+		return this.store.await(() -> letters(hub).progress(id), DeadLetterRequestHandler::found);
 	}
 
 	WebEndpointResponse<Object> stop(String hub, @Nullable String id) {

@@ -48,6 +48,26 @@ final class InspectionRequestHandler {
 	}
 
 	/**
+	 * Refuse an id from a path if another process has the same id with a trailing slash,
+	 * because Actuator removes that slash before it invokes an operation.
+	 */
+	void checkUnambiguous(String hub, String id) {
+		String other = id + "/";
+		Assert.isTrue(!this.hubs.get(hub).contains(other) && !isKnownAsPassivated(hub, other),
+				() -> "The path can mean process '%s' or '%s'. Pass the id as a parameter: 'processes?id=<id>'"
+					.formatted(id, other));
+	}
+
+	private boolean isKnownAsPassivated(String hub, String id) {
+		return this.hubs instanceof HubDiagnostics.Source source && source.diagnostics(hub)
+			.processes()
+			.findPassivated(id)
+			.handle((ids, failure) -> failure == null && ids.contains(id))
+			.toCompletableFuture()
+			.join();
+	}
+
+	/**
 	 * Return the exception for a process that is not in the registry.
 	 */
 	ProcessNotFoundException notActive(String hub, String id) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
 import io.processhub.diagnostics.MessageReport;
+import io.processhub.diagnostics.TaskQueueIds;
 
 /**
  * Description of a durable message, which adds its request and the reason why it waits to
@@ -19,12 +20,13 @@ import io.processhub.diagnostics.MessageReport;
  */
 record MessageDescriptor(long id, String processId, String name, @Nullable String key, MessageStatus status,
 		Instant sentAt, @Nullable Instant dueAt, int attempts, @Nullable String error, @Nullable String requester,
-		@Nullable String requestId, String reason) {
+		@Nullable String requestId, String reason, @Nullable String task) {
 
 	static MessageDescriptor of(MessageReport report) {
 		MessageInfo info = report.info();
 		return new MessageDescriptor(info.id(), info.processId(), info.name(), info.key(), info.status(), info.sentAt(),
-				info.dueAt(), info.attempts(), info.error(), report.requester(), report.requestId(), report.reason());
+				info.dueAt(), info.attempts(), info.error(), report.requester(), report.requestId(), report.reason(),
+				TaskQueueIds.taskOf(info.processId()));
 	}
 
 }

@@ -204,6 +204,9 @@ public class ProcessHubEndpointWebExtension {
 	public WebEndpointResponse<Object> stop(@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String id,
 			SecurityContext security) {
 		return onProcess(path, id, (hub, processId) -> {
+			if (id == null) {
+				this.inspection.checkUnambiguous(hub.hubId(), processId);
+			}
 			// Record the action first, because a stopped process gets no more entries
 			new OperatorAction("stop", processId, operator(security)).record(this.hubs, hub.hubId());
 			hub.stop(processId).join().orThrow();

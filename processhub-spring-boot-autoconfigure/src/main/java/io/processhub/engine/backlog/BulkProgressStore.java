@@ -37,6 +37,8 @@ final class BulkProgressStore implements Replacement {
 
 	private static final String STOP = NewMessage.CALL_REPLY_NAME + ":bulk-stop:";
 
+	private static final String INDEX = NewMessage.CALL_REPLY_NAME + ":bulk-index";
+
 	private static final String COUNTED = NewMessage.CALL_REPLY_NAME + ":bulk-counted:";
 
 	private static final Duration COUNTED_RETENTION = Duration.ofMinutes(30);
@@ -70,6 +72,17 @@ final class BulkProgressStore implements Replacement {
 			.map((fields) -> new BulkProgress(id, BulkRequest.Action.valueOf(fields[0]), Status.valueOf(fields[1]),
 					Long.parseLong(fields[2]), Long.parseLong(fields[3]), Instant.parse(fields[4]),
 					(fields.length > 5) ? fields[5] : null));
+	}
+
+	/**
+	 * Return the ids of the operations that may be active.
+	 */
+	List<String> findIndex() {
+		return (isShared() ? readShared(INDEX) : read(INDEX)).map((text) -> List.of(text.split(" "))).orElse(List.of());
+	}
+
+	void saveIndex(List<String> ids, Instant now) {
+		write(INDEX, String.join(" ", ids), now);
 	}
 
 	void requestStop(String id, Instant now) {
@@ -137,6 +150,10 @@ final class BulkProgressStore implements Replacement {
 				return Optional.ofNullable(this.local.get(key));
 			}
 		}
+		return readShared(key);
+	}
+
+	private Optional<String> readShared(String key) {
 		return Optional.ofNullable(this.table.workflows().findCallReplies(this.hub, List.of(key)).get(key))
 			.map((body) -> new String(body, StandardCharsets.UTF_8));
 	}

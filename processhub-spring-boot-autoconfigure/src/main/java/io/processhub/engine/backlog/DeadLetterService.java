@@ -8,12 +8,14 @@ package io.processhub.engine.backlog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -136,6 +138,34 @@ public final class DeadLetterService implements DeadLetters {
 		}).toCompletableFuture();
 	}
 
+	@Override
+	public CompletableFuture<List<BulkProgress>> active() {
+		return this.table.queryForCaller((store, hub) -> findActive(this.progress.findIndex()).toList())
+			.toCompletableFuture();
+	}
+
+	private Stream<BulkProgress> findActive(List<String> ids) {
+		return ids.stream().flatMap((id) -> find(id).stream()).filter(BulkProgress::isActive);
+	}
+
+	/**
+	 * Add an operation to the index, and remove those that have ended. Every heartbeat
+	 * calls this method, which repairs an update that has failed or that another node has
+	 * overwritten.
+	 */
+	private void addToIndex(String id) {
+		try {
+			List<String> ids = this.progress.findIndex();
+			if (!ids.contains(id)) {
+				this.progress.saveIndex(Stream.concat(findActive(ids).map(BulkProgress::id), Stream.of(id)).toList(),
+						now());
+			}
+		}
+		catch (RuntimeException ex) {
+			logger.debug("The bulk operation %s could not be added to the index".formatted(id), ex);
+		}
+	}
+
 	private static void checkId(String id) {
 		Assert.isTrue(id.matches("[0-9a-f]{16}"), "'id' must be the id of a bulk operation");
 	}
@@ -232,6 +262,9 @@ public final class DeadLetterService implements DeadLetters {
 			BulkProgress current = snapshot();
 			DeadLetterService.this.progress.save(current);
 			this.saved = current;
+			if (current.isActive()) {
+				addToIndex(this.id);
+			}
 			return current;
 		}
 

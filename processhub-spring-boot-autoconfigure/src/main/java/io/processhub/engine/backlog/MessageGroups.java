@@ -24,6 +24,7 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
 import io.processhub.store.MessageStore;
+import io.processhub.supervisor.definition.TaskType;
 
 /**
  * Groups the unhandled durable messages of a hub by status and error. Counts them with a
@@ -165,14 +166,30 @@ public final class MessageGroups {
 
 		/**
 		 * Read the messages that follow this position. Blocks.
-		 * @param recipient the only process whose messages are read, or {@code null} for
-		 * all
+		 * @param recipient the only process or task whose messages are read, or
+		 * {@code null} for all
 		 */
 		List<MessageInfo> read(MessageStore store, String hub, MessageStatus status, @Nullable String recipient,
 				int size) {
-			if (recipient != null) {
-				return store.listOf(hub, status, recipient, Objects.requireNonNullElse(this.messageId, 0L), size);
+			if (recipient == null) {
+				return readAll(store, hub, status, size);
 			}
+			// The queues of a task are scanned after the process with the same name
+			String queues = TaskType.PREFIX + recipient + ":";
+			boolean inQueues = this.processId.startsWith(queues);
+			List<MessageInfo> page = new ArrayList<>(inQueues ? List.of()
+					: store.listOf(hub, status, recipient, Objects.requireNonNullElse(this.messageId, 0L), size));
+			if (page.size() < size) {
+				ScanPosition from = inQueues ? this : new ScanPosition(queues, 0L);
+				from.readAll(store, hub, status, size - page.size())
+					.stream()
+					.takeWhile((message) -> message.processId().startsWith(queues))
+					.forEach(page::add);
+			}
+			return page;
+		}
+
+		private List<MessageInfo> readAll(MessageStore store, String hub, MessageStatus status, int size) {
 			List<MessageInfo> page = new ArrayList<>((this.messageId != null)
 					? store.listOf(hub, status, this.processId, this.messageId, size) : List.of());
 			if (page.size() < size) {

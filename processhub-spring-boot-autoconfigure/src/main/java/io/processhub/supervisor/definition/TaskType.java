@@ -22,6 +22,7 @@ import org.springframework.util.ClassUtils;
 
 import io.processhub.MessageHandlerException;
 import io.processhub.RestartPolicy;
+import io.processhub.diagnostics.TaskQueueIds;
 import io.processhub.process.TaskContext;
 import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.handler.MessageHandler;
@@ -51,7 +52,7 @@ public record TaskType(String name, Class<?> argumentType, HandlerMethod method,
 	/**
 	 * The prefix of the type names and the ids of queues.
 	 */
-	public static final String PREFIX = "processhub.task:";
+	public static final String PREFIX = TaskQueueIds.PREFIX;
 
 	private static final Duration IDLE = Duration.ofMinutes(1);
 
@@ -98,8 +99,7 @@ public record TaskType(String name, Class<?> argumentType, HandlerMethod method,
 	 * process is not a queue.
 	 */
 	public static @Nullable String nameOf(String processId) {
-		int end = processId.startsWith(PREFIX) ? processId.indexOf(':', PREFIX.length()) : -1;
-		return (end > 0) ? processId.substring(PREFIX.length(), end) : null;
+		return TaskQueueIds.taskOf(processId);
 	}
 
 	/**

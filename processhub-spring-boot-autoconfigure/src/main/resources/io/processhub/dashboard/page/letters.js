@@ -21,17 +21,18 @@ export class DeadLetters {
 	#form = byId("letters").querySelector("form");
 	#status = element("p", { role: "status", tabIndex: -1 });
 	#result = element("div", { className: "result" });
-	#progress = new BulkProgress(() => this.#load());
 	#dialog = element("dialog", { "aria-labelledby": "confirmation-title" });
 	#filter = {};
 	#requests = 0;
 
 	#hub;
 	#writable;
+	#progress;
 
 	constructor(hub, writable) {
 		this.#hub = hub;
 		this.#writable = writable;
+		this.#progress = new BulkProgress(writable, () => this.#load());
 		byId("letters").append(this.#progress.element, this.#status, this.#result, this.#dialog);
 		this.#form.addEventListener("submit", (event) => {
 			event.preventDefault();

@@ -15,6 +15,7 @@ const STATUS = {
 	failed: (node) => `Failed permanently on ${node}: the process crashed more often than allowed, and can be started again`,
 	waiting: (node) => `Waits for ${node}, without which the process cannot run`,
 	unassigned: (node) => `Stored, but not running: the process is starting, or awaits its failover from ${node}`,
+	unreachable: (node) => `Assigned to ${node}, which cannot be reached`,
 	absent: () => "No process has this id",
 	unknown: () => "Not active",
 };
@@ -95,7 +96,7 @@ export class ProcessPage {
 	}
 
 	async #readPlacement(query, { status }) {
-		const process = ["active", "failed", "waiting"].includes(status) && await ask("process", query);
+		const process = ["active", "failed", "waiting", "unreachable"].includes(status) && await ask("process", query);
 		return process && { ...process, targets: this.#targets() };
 	}
 
@@ -115,7 +116,7 @@ export class ProcessPage {
 
 }
 
-function status({ status, node, type, tag, changedAt, result }) {
+function status({ status, node = "another node", type, tag, changedAt, result }) {
 	const facts = [type && `Type ${displayName(type)}`, tag && `tag ${tag}`, changedAt && `last written ${ago(Date.parse(changedAt))}`];
 	return [result ? element("span", { className: `pill ${result.failed ? "dead" : "done"}` }, result.failed ? "completed exceptionally" : "completed") : null,
 		element("p", { className: `now ${status}` }, STATUS[status](node)), quiet(facts.filter(Boolean).join(" · "))];

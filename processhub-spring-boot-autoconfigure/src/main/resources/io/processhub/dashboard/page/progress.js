@@ -1,10 +1,11 @@
-// The progress of the bulk operations that were started in this browser tab, which survives a reload
+// The progress of the running bulk operations, and the results of those that were started in this browser tab
 
 import { POST } from "./actions.js";
 import { element, read } from "./elements.js";
 import { count } from "./words.js";
 
 const REFRESH_MILLIS = 500;
+const LIST_MILLIS = 3000;
 const STORAGE_PREFIX = "processhub.bulk:";
 
 function describe({ action, status, total, changed, reason }) {
@@ -24,9 +25,13 @@ export class BulkProgress {
 	element = element("ul", { className: "operations" });
 
 	#hub;
+	#writable;
 	#onEnd;
+	/** The ids of the operations that have a row. Closing the page replaces the set. */
+	#shown = new Set();
 
-	constructor(onEnd) {
+	constructor(writable, onEnd) {
+		this.#writable = writable;
 		this.#onEnd = onEnd;
 	}
 
@@ -34,10 +39,23 @@ export class BulkProgress {
 		this.#hub = hub;
 		Object.keys(sessionStorage).filter((key) => key.startsWith(STORAGE_PREFIX) && sessionStorage[key] === hub)
 			.forEach((key) => this.#follow(this.#addRow(), { hub, id: key.slice(STORAGE_PREFIX.length) }));
+		this.#discover(hub, this.#shown);
 	}
 
 	close() {
+		this.#shown = new Set();
 		this.element.replaceChildren();
+	}
+
+	async #discover(hub, shown) {
+		while (shown === this.#shown) {
+			// The summary of the page reports an unavailable database
+			const list = document.hidden ? null : await read("bulk-operation", { hub }).then(JSON.parse).catch(() => null);
+			if (shown === this.#shown) {
+				list?.operations.filter(({ id }) => !shown.has(id)).forEach(({ id }) => this.#follow(this.#addRow(), { hub, id }));
+			}
+			await new Promise((resolve) => setTimeout(resolve, LIST_MILLIS));
+		}
 	}
 
 	async start(action, parameters) {
@@ -58,10 +76,15 @@ export class BulkProgress {
 	}
 
 	async #follow(row, operation) {
+		if (!row.isConnected || this.#shown.has(operation.id)) {
+			row.remove();
+			return;
+		}
+		this.#shown.add(operation.id);
 		const [text, bar] = row.children;
 		const showError = ({ message }) => { text.textContent = message; };
 		const onclick = () => read("stop-bulk-operation", operation, POST).then(() => { stop.disabled = true; }, showError);
-		const stop = row.appendChild(element("button", { type: "button", className: "stop", onclick }, "Stop"));
+		const stop = row.appendChild(element("button", { type: "button", className: "stop", hidden: !this.#writable, onclick }, "Stop"));
 		while (row.isConnected) {
 			const progress = await read("bulk-operation", operation).then(JSON.parse).catch((error) => {
 				// A node of an earlier release also answers 404, so keep polling until the page is left

@@ -4,7 +4,9 @@ import { displayName, simpleName } from "./words.js";
 
 const SHORTEST_WAIT_MILLIS = 1000;
 const SHORTEST_SHORTENED_MILLIS = 30_000;
-const SYMBOLS = { reminder: "◷", cancellation: "✕", completion: "✓", operator: "✎" };
+const SYMBOLS = { reminder: "◷", cancellation: "✕", completion: "✓", operator: "✎", stop: "■" };
+/** The failures that can end a request during an attempt, which then has no entry. */
+const INTERRUPTIONS = ["cancelled", "timeout", "unknown"];
 
 export const hasFailed = ({ kind, outcome }) => kind === "failure" || ["failed", "rolled-back"].includes(outcome);
 
@@ -19,10 +21,12 @@ export function stepsOf(entries, { requests, time }) {
 		const start = Date.parse(entry.time);
 		groups.set(key, [...groups.get(key) ?? [], { ...entry, start, end: start + entry.durationMillis }]);
 	}
+	const stops = entries.filter(({ kind }) => kind === "stop");
 	const steps = [];
 	let busyUntil = null;
 	for (const [key, group] of groups) {
-		const step = key === group[0].requestId ? requestStep(group, requests.find(({ id }) => id === key), Date.parse(time)) : singleStep(group[0]);
+		const stop = stops.find((each) => BigInt(each.sequence) > BigInt(group[0].sequence));
+		const step = key === group[0].requestId ? requestStep(group, requests.find(({ id }) => id === key), Date.parse(time), stop) : singleStep(group[0]);
 		const start = Math.min(...step.bars.map((bar) => bar.start));
 		const end = Math.max(...step.bars.map((bar) => bar.end));
 		if (busyUntil !== null && start - busyUntil >= SHORTEST_WAIT_MILLIS) {
@@ -46,20 +50,25 @@ function singleStep(entry) {
 	const { kind, name, requestName, outcome, sender } = entry;
 	const bar = barOf(entry);
 	return { status: bar.kind, symbol: hasFailed(entry) ? "!" : SYMBOLS[kind] ?? "→", title: kind === "completion" ? "Completed" : requestName ?? (name || kind), bars: [bar],
-		note: join(kind === "completion" ? name : kind, outcome !== "succeeded" && outcome.replace("-", " "), lastError([entry]), sender && `from ${displayName(sender).replace(/^node:/, "")}`) };
+		note: join({ completion: name, stop: "end of the state" }[kind] ?? kind, outcome !== "succeeded" && outcome.replace("-", " "), lastError([entry]), sender && `from ${displayName(sender).replace(/^node:/, "")}`) };
 }
 
-function requestStep(entries, open, now) {
+function requestStep(entries, open, now, stop) {
 	const bars = [];
 	let previous = null;
 	const waitUntil = (end, isRetry) => bars.push({ kind: isRetry ? "retrying" : "queued", text: isRetry ? "Waiting for a retry" : "Waiting",
 		start: previous.end, end: Math.max(end, previous.end) });
+	const unrecordedUntil = (end) => end > previous.end && bars.push({ kind: "unrecorded", text: "Waiting or running", start: previous.end, end });
 	for (const entry of entries.toSorted((one, other) => one.start - other.start)) {
-		if (previous) {
+		if (previous && entry.kind === "failure" && INTERRUPTIONS.includes(entry.errorType)) {
+			unrecordedUntil(entry.start);
+		}
+		else if (previous) {
 			waitUntil(entry.start, previous.kind === "attempt" && hasFailed(previous));
 		}
 		bars.push(entry.kind === "request" ? { kind: "queued", text: "Sent", start: entry.start, end: entry.end } : barOf(entry));
-		previous = entry;
+		// A timeout can be reported in the middle of an attempt
+		previous = previous?.end > entry.end ? previous : entry;
 	}
 	if (open) {
 		const { status, attempts, runningMillis = 0 } = open.message ?? {};
@@ -69,8 +78,12 @@ function requestStep(entries, open, now) {
 		}
 	}
 	const attempts = Math.max(0, ...entries.filter(({ kind }) => kind === "attempt").map(({ attempt = 1 }) => attempt));
-	const last = entries.findLast(({ kind }) => kind === "reply" || kind === "failure") ?? previous;
-	const ended = hasFailed(last) ? ["dead", "!", "failed"] : (last.kind === "request" || last.outcome === "unknown" ? ["queued", "→"] : ["done", "✓"]);
+	const last = entries.findLast(({ kind, outcome }) => kind === "reply" || kind === "failure" || (kind === "attempt" && outcome === "succeeded"));
+	if (stop && !last && !open) {
+		unrecordedUntil(Date.parse(stop.time));
+	}
+	const unfinished = ["queued", "→", stop ? `open at the ${stop.name}` : "no outcome"];
+	const ended = last ? (hasFailed(last) ? ["dead", "!", "failed"] : ["done", "✓"]) : unfinished;
 	const [status, symbol, word] = open ? [open.message?.status ?? "queued", "↻", open.message?.status ?? "open"] : ended;
 	const [{ name, recipient }] = entries;
 	return { status, symbol, bars, title: name,

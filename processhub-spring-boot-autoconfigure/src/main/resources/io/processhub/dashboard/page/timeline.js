@@ -6,7 +6,8 @@ import { element, read } from "./elements.js";
 import { hasFailed, stepsOf, timeScale } from "./steps.js";
 import { elapsed, simpleName, time } from "./words.js";
 
-const LEGEND = { handler: "handler", done: "successful attempt", dead: "failure", retrying: "waiting for a retry", queued: "waiting" };
+const LEGEND = { handler: "handler", done: "successful attempt", dead: "failure", retrying: "waiting for a retry", queued: "waiting",
+	running: "running attempt", unknown: "unknown outcome", unrecorded: "waiting or running" };
 const clock = new Intl.DateTimeFormat(undefined, { month: "short", day: "numeric", hour: "numeric", minute: "2-digit", second: "2-digit", fractionalSecondDigits: 3 });
 
 export class Timeline {
@@ -66,9 +67,10 @@ export class Timeline {
 		}
 		const steps = stepsOf(this.#entries.toReversed(), this.#report);
 		const scale = timeScale(steps);
+		const legend = Object.entries(LEGEND).filter(([kind]) => steps.some(({ bars }) => bars.some((bar) => bar.kind === kind)));
 		const ticks = [0, 0.25, 0.5, 0.75, 1].map((position) => place("", position, position, position === 0 ? "0" : elapsed(scale.timeAt(position) - scale.start)));
 		return [element("div", { className: "top" }, heading("Timeline", `From ${time(scale.start)}${scale.shortened.length > 0 ? ". Shaded periods are shortened" : ""}`),
-				element("ul", { className: "key" }, Object.entries(LEGEND).map(([kind, text]) => element("li", {}, element("span", { className: `bar ${kind}` }), text)))),
+				element("ul", { className: "key" }, legend.map(([kind, text]) => element("li", {}, element("span", { className: `bar ${kind}` }), text)))),
 			error,
 			this.#next ? element("button", { type: "button", className: "action", "data-key": "earlier", onclick: () => this.#loadEarlier() }, "Show earlier steps") : null,
 			element("div", { className: "lane ruler", "aria-hidden": "true" }, element("span", { className: "ticks" }, ticks)),
@@ -106,7 +108,7 @@ function describeEntry(entry) {
 		durationMillis > 0 && elapsed(durationMillis), `on ${node}`, traceId && `trace ${traceId}`];
 	const from = sender && (kind === "operator" || sender.startsWith("node:") ? sender.replace(/^node:/, "") : processLink(sender));
 	return element("li", {}, element("time", { dateTime: entry.time }, clock.format(Date.parse(entry.time))), element("div", {},
-			element("strong", {}, kind === "attempt" ? `attempt ${attempt ?? ""}` : `${kind} ${name}`),
+			element("strong", {}, kind === "attempt" ? `attempt ${attempt ?? ""}` : (kind === "stop" ? name : `${kind} ${name}`)),
 			kind === "request" && recipient ? [" to ", processLink(recipient)] : (from ? [" from ", from] : []), quiet(` · ${facts.filter(Boolean).join(" · ")}`),
 			errorType ? element("p", { className: hasFailed(entry) ? "error" : "", title: errorType },
 					element("code", {}, simpleName(errorType), errorMessage ? `: ${errorMessage}` : "")) : null,

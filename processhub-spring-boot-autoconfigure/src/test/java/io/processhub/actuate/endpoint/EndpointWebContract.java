@@ -284,6 +284,20 @@ abstract class EndpointWebContract {
 		assertThat(this.hub.contains("c1")).isFalse();
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void deletionIsRefusedIfATrailingSlashMakesItAmbiguous(boolean passivated, @Autowired ManualTime time) {
+		this.hub.call("wallet-a/", "1").join();
+		time.advance(Duration.ofSeconds(passivated ? 100 : 0));
+		assertThat(this.hub.contains("wallet-a/")).isNotEqualTo(passivated);
+		this.hub.call("wallet-a", "1").join();
+		assertThat(reason(exchange("DELETE", PROCESSES + "/wallet-a/", null, 400))).contains("?id=");
+		exchange("DELETE", PROCESSES + "?id=wallet-a%2F", null, 204);
+		assertThat(this.hub.contains("wallet-a")).isTrue();
+		exchange("DELETE", PROCESSES + "/wallet-a/", null, 204);
+		assertThat(this.hub.contains("wallet-a")).isFalse();
+	}
+
 	@Test
 	void startThatIsNotValidSaysWhy() {
 		assertThat(reason(post(PROCESSES + "/x", "{}", 400))).contains("'type'", "counter", "plain");
@@ -438,6 +452,7 @@ abstract class EndpointWebContract {
 		assertThat(result).contains("\"changed\":1")
 			.isEqualTo(get("/processhub/orders/bulk-operation?id=" + JsonPath.read(result, "$.id"), 200));
 		assertThat(reason(post("/processhub/orders/drop-dead-letters", body, 409))).contains("Nothing was changed");
+		assertThat(get("/processhub/orders/bulk-operation", 200)).isEqualTo("{\"operations\":[]}");
 	}
 
 	@ParameterizedTest
@@ -512,7 +527,7 @@ abstract class EndpointWebContract {
 			"messages?state=failed, 400, status", "stored?asleep=maybe, 400, true", "stored?page=1, 400, cursor",
 			"stored?size=1001, 400, size", "processes?status=failed, 400, state", "stored/nobody, 404, no state",
 			"messages/1, 404, repeat-message", "stored?status=dead, 400, passivated",
-			"dead-letters?mesage=a, 400, message", "bulk-operation, 400, id",
+			"dead-letters?mesage=a, 400, message", "bulk-operation?id=x, 400, id",
 			"bulk-operation?id=0123456789abcdef, 404, a day" })
 	void wrongRequestToTheStoreIsExplained(String request, int status, String hint) {
 		assertThat(reason(get("/processhub/orders/" + request, status))).contains(hint);

@@ -29,12 +29,14 @@ import io.processhub.diagnostics.BulkRequest.Action;
 import io.processhub.diagnostics.DeadLetterFilter;
 import io.processhub.diagnostics.DeadLetterSummary;
 import io.processhub.diagnostics.DeadLetterSummary.Group;
+import io.processhub.engine.messages.Journals;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.messages.WorkflowMessages;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.WorkflowMessageStore;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ManualTime;
 
@@ -105,6 +107,40 @@ class DeadLetterServiceTests {
 		fail(add("b"), "Other");
 		DeadLetterFilter filter = DeadLetterFilter.parse(null, message, exception, process, error, before);
 		assertThat(start(BulkRequest.parse(Action.REPEAT, filter, null, null)).changed()).isEqualTo(count);
+	}
+
+	@Test
+	void nameOfATaskSelectsAllItsQueues() {
+		List.of("Mail:b", "Mail:", "Mail:a", "Mail:", "Mail2:", "Mailing:")
+			.forEach((queue) -> fail(add(TaskType.PREFIX + queue), "Broken"));
+		fail(add("Mail"), "Broken");
+		DeadLetterFilter filter = DeadLetterFilter.parse(null, null, null, "Mail", null, null);
+		assertThat(this.node.summarize(filter).join().letters()).hasSize(5);
+		assertProgressAfter(10, start(BulkRequest.parse(Action.REPEAT, filter, null, "1")).id(), Status.COMPLETED, 5);
+		assertThat(summary().letters()).extracting((letter) -> TaskType.nameOf(letter.processId()))
+			.containsExactly("Mail2", "Mailing");
+	}
+
+	@Test
+	void anotherNodeListsOnlyTheActiveOperations() {
+		String first = repeatSlowly();
+		String second = repeatSlowly();
+		assertThat(this.otherNode.active().join()).extracting(BulkProgress::id).containsExactly(first, second);
+		this.otherNode.stop(first).join();
+		this.time.advance(Duration.ofSeconds(1));
+		assertThat(this.otherNode.active().join()).extracting(BulkProgress::id).containsExactly(second);
+		this.connection = new CompletableFuture<>();
+		this.time.advance(Duration.ofSeconds(31));
+		assertThat(this.otherNode.active().join()).isEmpty();
+	}
+
+	@Test
+	void operationThatIsMissingFromTheListAddsItselfAgain() {
+		String id = repeatSlowly();
+		this.store.release(HUB, Instant.MAX, 10);
+		assertThat(this.otherNode.active().join()).isEmpty();
+		this.time.advance(Duration.ofSeconds(1));
+		assertThat(this.otherNode.active().join()).extracting(BulkProgress::id).containsExactly(id);
 	}
 
 	@Test
@@ -249,6 +285,8 @@ class DeadLetterServiceTests {
 		given(table.queryForCaller(any())).willAnswer((call) -> connection.get()
 			.thenApply((connected) -> call.<BiFunction<MessageStore, String, ?>>getArgument(0).apply(this.store, HUB)));
 		WorkflowMessages messages = mock();
+		Journals journals = mock();
+		given(messages.journals()).willReturn(journals);
 		given(messages.dropDeadLetters(any(), any(), any()))
 			.willAnswer((call) -> this.store.dropDeadLetters(HUB, call.getArgument(2), (letter) -> Optional.empty()));
 		return new DeadLetterService(
