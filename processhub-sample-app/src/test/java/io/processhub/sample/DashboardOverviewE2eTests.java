@@ -28,7 +28,7 @@ import io.processhub.shop.ShopController;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the dashboard names what is wrong on any node.
+ * Tests that the dashboard reports the problems of every node.
  */
 @Tag("browser")
 @Tag("slow")

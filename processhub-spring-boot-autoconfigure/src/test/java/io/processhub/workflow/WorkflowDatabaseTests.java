@@ -308,7 +308,7 @@ class WorkflowDatabaseTests {
 
 		@Test
 		void taskThatCatchesAnSqlErrorFailsWithTheCauseAndTheRemedy() {
-			assumeTrue(this.setup.isPostgresql());
+			assumeTrue(this.setup.isPostgresql(), "Only PostgreSQL aborts a transaction after any SQL error");
 			this.steps.on(this.name,
 					(run) -> assertThatThrownBy(() -> this.cluster.bean(JdbcTemplate.class).execute("SELECT 1 / 0")));
 			startOnFirstNode(queueOf(new Booking(this.name)));
