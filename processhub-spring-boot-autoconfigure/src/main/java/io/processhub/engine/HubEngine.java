@@ -204,6 +204,17 @@ public final class HubEngine {
 		return hub.leave(timeout).whenComplete((left, failure) -> onStopped());
 	}
 
+	/**
+	 * Permanently stop taking over, migrating and activating processes, without telling
+	 * the other nodes. The test kit calls this method before it simulates a crash.
+	 */
+	public void stopReconciling() {
+		NodeSession hub = this.running;
+		if (hub != null) {
+			hub.parts().reconciler.stop();
+		}
+	}
+
 	private void onStopped() {
 		this.running = null;
 		this.ports.monitor().gone();

@@ -84,6 +84,8 @@ final class InMemoryHub {
 	 */
 	void remove(InMemoryNode node) {
 		this.nodes.remove(node);
+		// The node would otherwise act as the sole survivor, and take rows of the store
+		node.engine().stopReconciling();
 		node.member().leave();
 	}
 

@@ -7,6 +7,7 @@ package io.processhub.test;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.RepeatedTest;
@@ -19,9 +20,12 @@ import org.springframework.test.context.TestPropertySource;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
+import io.processhub.SendOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
+import io.processhub.core.ProcessHubTemplate;
+import io.processhub.hook.CoordinatorShutdown;
 import io.processhub.process.HandoverAware;
 import io.processhub.test.slice.SliceApplication;
 
@@ -54,6 +58,26 @@ class StoredProcessesInTestsTests {
 		for (int i = 0; i < 20; i++) {
 			assertThat(this.hub.<Long>call("total-" + i, 1L).join()).isEqualTo(6);
 		}
+	}
+
+	@Test
+	void killedNodeActivatesNoProcess(@Autowired ManualTime time) {
+		TestHubNode second = this.tester.startNode("second");
+		this.hub.call("sleeper-1", 5L).join();
+		time.advance(Duration.ofSeconds(10));
+		AtomicInteger activated = new AtomicInteger(-1);
+		ProcessHubTemplate killed = second.operations();
+		// The hook runs after the removal of the node, and delays the stop of its hub
+		killed.registerHook(CoordinatorShutdown.class, "slow", (event) -> {
+			Thread.sleep(100);
+			killed.send("sleeper-1", 1L, SendOptions.durable());
+			Thread.sleep(300);
+			activated.set(killed.size());
+		});
+		second.kill();
+		time.advance(Duration.ofSeconds(2));
+		assertThat(activated).hasValue(0);
+		assertThat(this.hub.<Long>call("sleeper-1", 1L).join()).isEqualTo(7);
 	}
 
 	@RepeatedTest(2)
