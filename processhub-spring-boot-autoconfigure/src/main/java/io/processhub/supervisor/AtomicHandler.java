@@ -40,6 +40,11 @@ final class AtomicHandler {
 	 */
 	private final Queue<CompletableFuture<Boolean>> writes = new ConcurrentLinkedQueue<>();
 
+	/**
+	 * The results of the held writes that the handler has not waited for yet.
+	 */
+	private final List<CompletableFuture<Boolean>> results = new ArrayList<>(0);
+
 	private final Map<String, Boolean> delayedByKey = new ConcurrentHashMap<>();
 
 	/**
@@ -50,6 +55,8 @@ final class AtomicHandler {
 	private volatile Savepoint savepoint;
 
 	private volatile boolean checkpointed;
+
+	private volatile boolean hasWrites;
 
 	private volatile boolean ended;
 
@@ -82,9 +89,60 @@ final class AtomicHandler {
 		CompletableFuture<Boolean> decision = new CompletableFuture<>();
 		CompletionStage<Boolean> written = decision.thenCompose((kept) -> kept ? write.get() : decision);
 		synchronized (this.cell) {
-			return (!this.ended && this.writes.add(decision))
-					? new HeldWrite(this.cell.id, written, StoredSender.blockedOn(this.cell), this.delayedByKey) : null;
+			if (this.ended) {
+				return null;
+			}
+			this.writes.add(decision);
+			this.results.add(written.toCompletableFuture());
+			this.hasWrites = true;
+			Supplier<@Nullable Object> probe = StoredSender.blockedOn(this.cell);
+			Supplier<@Nullable Object> blockedOn = () -> decision.isDone() ? null : probe.get();
+			return new HeldWrite(this.cell.id, written, blockedOn, this.delayedByKey);
 		}
+	}
+
+	boolean hasWrites() {
+		return this.hasWrites;
+	}
+
+	/**
+	 * Begin the held writes of a handler that has returned. The handler succeeds only
+	 * when those writes are committed, so that neither its reply nor a copy of its state
+	 * can outlast a lost message.
+	 * @return the given outcome, or one that is pending until the writes have ended
+	 */
+	Outcome commitWrites(Outcome outcome) {
+		// The acknowledgement of a durable message already waits for the writes
+		if (!this.hasWrites || outcome.kind() != Outcome.Kind.HANDLED || this.instance.crash() != null
+				|| outcome.envelope() instanceof DurableDelivery) {
+			return outcome;
+		}
+		List<CompletableFuture<Boolean>> pending;
+		synchronized (this.cell) {
+			pending = List.copyOf(this.results);
+			this.results.clear();
+		}
+		if (pending.isEmpty()) {
+			return outcome;
+		}
+		try {
+			checkState();
+		}
+		catch (Throwable ex) {
+			return Outcome.failed(outcome.envelope(), ex);
+		}
+		decideWrites(true);
+		return Outcome.handled(outcome.envelope(), whenCommitted(pending, outcome.value()));
+	}
+
+	private CompletionStage<?> whenCommitted(List<CompletableFuture<Boolean>> pending, @Nullable Object reply) {
+		return CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new)).handle((done, failure) -> {
+			if (failure != null || !pending.stream().allMatch(CompletableFuture::join)) {
+				throw this.cell.context.persistence.unavailable(this.cell.id,
+						"the process store has not confirmed all durable messages of its handler", failure);
+			}
+			return reply;
+		});
 	}
 
 	private void decideWrites(boolean kept) {

@@ -239,7 +239,8 @@ final class HandlerInvocation {
 		return finishOrAwait(outcome, now);
 	}
 
-	private @Nullable Outcome finishOrAwait(Outcome outcome, long now) {
+	private @Nullable Outcome finishOrAwait(Outcome returned, long now) {
+		Outcome outcome = commitWrites(returned);
 		if (outcome.kind() == Outcome.Kind.PENDING && outcome.value() instanceof CompletionStage<?> stage) {
 			await(stage);
 			return null;
@@ -377,9 +378,10 @@ final class HandlerInvocation {
 	}
 
 	private void completeFromAnyThread(Outcome outcome) {
-		if (this.persistence.projected() != null) {
+		AtomicHandler atomic = atomic();
+		if (this.persistence.projected() != null || (atomic != null && atomic.hasWrites())) {
 			// The projection blocks, which the thread that completes a stage may not
-			// allow
+			// allow. Held writes park the turn again
 			this.context.execute(() -> this.turn.resume(() -> complete(outcome)));
 		}
 		else {
@@ -387,10 +389,25 @@ final class HandlerInvocation {
 		}
 	}
 
-	private void complete(Outcome outcome) {
+	private @Nullable AtomicHandler atomic() {
+		HandlerCommit commit = this.turn.commit();
+		return (commit != null) ? commit.atomic() : null;
+	}
+
+	private Outcome commitWrites(Outcome outcome) {
+		AtomicHandler atomic = atomic();
+		return (atomic != null) ? atomic.commitWrites(outcome) : outcome;
+	}
+
+	private void complete(Outcome completed) {
+		this.context.waits.end(this.cell);
+		Outcome outcome = commitWrites(completed);
+		if (outcome.kind() == Outcome.Kind.PENDING && outcome.value() instanceof CompletionStage<?> stage) {
+			await(stage);
+			return;
+		}
 		this.observation.end(outcome.error());
 		this.turn.observeAsync(HubObservation.NONE);
-		this.context.waits.end(this.cell);
 		recordEnd(this.context.scheduler.nanoTime());
 		this.turn.releaseAndReply(finishMessage(outcome));
 	}
