@@ -67,6 +67,10 @@ final class AtomicHandler {
 		this.readOnly = readOnly;
 	}
 
+	Savepoint savepoint() {
+		return this.savepoint;
+	}
+
 	boolean isRunning() {
 		return !this.ended;
 	}

@@ -28,7 +28,8 @@ import io.processhub.work.GroupedTask;
  * An instance that hangs while it starts or stops already has a snapshot. While a handler
  * hangs, the {@code @ProcessState} fields are read from another thread. The snapshot then
  * includes the changes that the handler has made so far, as it would if the handler threw
- * an exception. {@code handoverState()} is never called concurrently with a handler.
+ * an exception. {@code handoverState()} is never called concurrently with a handler. An
+ * atomic handler has a savepoint, which is used instead.
  */
 final class StateSalvage {
 
@@ -135,10 +136,15 @@ final class StateSalvage {
 			return () -> state;
 		}
 		Instance instance = cell.instance();
-		if (instance == null || cell.type().states().access() == null || cell.persistence().isCheckpointCurrent()) {
+		if (instance == null || cell.persistence().isCheckpointCurrent()) {
 			return () -> null;
 		}
-		return () -> readFields(instance);
+		AtomicHandler atomic = HandlerCommit.of(instance).map(HandlerCommit::atomic).orElse(null);
+		// The savepoint of a read-only handler has no state
+		if (atomic != null && atomic.savepoint().state() != null) {
+			return () -> SnapshotFormat.write(atomic.savepoint().snapshot());
+		}
+		return () -> (cell.type().states().access() != null) ? readFields(instance) : null;
 	}
 
 	/**

@@ -121,6 +121,19 @@ class HungProcessTests {
 		assertCounts(second, List.of(id), 1);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "HANDLER, true", "FUTURE, false" })
+	void changesOfAHungAtomicHandlerAreNotHandedOver(Tally.Hang hang, boolean killed) {
+		this.plan.atomic = true;
+		this.plan.unfinishedChange = 100;
+		SimulatedMember first = join("first");
+		String id = start(first, "NONE", 1).get(0);
+		hang(first, id, hang);
+		SimulatedMember second = join("second");
+		shutDown(first, killed);
+		assertCounts(second, List.of(id), 1);
+	}
+
 	@Test
 	void fieldsThatAHandlerKeepsChangingAreNotHandedOver() {
 		SimulatedMember first = join("first");

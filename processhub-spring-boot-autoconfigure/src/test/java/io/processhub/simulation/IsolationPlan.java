@@ -52,6 +52,8 @@ class IsolationPlan extends SimulationPlan {
 	 */
 	long unfinishedChange;
 
+	boolean atomic;
+
 	/**
 	 * Whether the count changes between any two reads of the fields.
 	 */
@@ -110,11 +112,13 @@ class IsolationPlan extends SimulationPlan {
 	HubEngine engine(SimulatedMember member, HubEnginePorts ports) {
 		Map<String, ProcessType> types = new TreeMap<>();
 		for (Durability durability : Durability.values()) {
-			types.put(durability.name(), new ProcessType(durability.name(), RestartPolicy.PERMANENT, null, null,
-					() -> create(member, durability),
-					MessageHandlers.forAll((instance, message, context) -> ((Tally) instance).handle((Long) message)))
-				.withPersistence(
-						new PersistenceSettings(durability, 1, FORM, (instance) -> ((Tally) instance).fields())));
+			types.put(durability.name(),
+					new ProcessType(durability.name(), RestartPolicy.PERMANENT, null, null,
+							() -> create(member, durability),
+							MessageHandlers
+								.forAll((instance, message, context) -> ((Tally) instance).handle((Long) message)))
+						.withPersistence(new PersistenceSettings(durability, 1, FORM,
+								(instance) -> ((Tally) instance).fields(), null, this.atomic)));
 		}
 		TaskType task = new TaskType("job", String.class, HandlerMethod.NONE, (job, context) -> {
 			if (this.startedTasks.add(job) && job.toString().startsWith(HUNG_TASK)) {

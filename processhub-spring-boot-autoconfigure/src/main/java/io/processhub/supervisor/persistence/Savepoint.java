@@ -45,6 +45,10 @@ public final class Savepoint {
 		}
 	}
 
+	public Snapshot snapshot() {
+		return this.snapshot;
+	}
+
 	public @Nullable EncodedState state() {
 		return this.snapshot.state();
 	}
