@@ -21,9 +21,11 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.method.ControllerAdviceBean;
+import org.springframework.web.reactive.config.DelegatingWebFluxConfiguration;
 import org.springframework.web.server.WebExceptionHandler;
 import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.config.annotation.DelegatingWebMvcConfiguration;
 
 import io.processhub.web.ReactiveHubExceptionHandler;
 import io.processhub.web.ServletHubExceptionHandler;
@@ -83,6 +85,18 @@ class ProcessHubWebAutoConfigurationTests {
 			.run((context) -> assertThat(context).doesNotHaveBean(ServletHubExceptionHandler.class));
 		this.reactive.withBean(WebExceptionHandler.class, () -> mock(WebExceptionHandler.class))
 			.run((context) -> assertThat(context).doesNotHaveBean(ReactiveHubExceptionHandler.class));
+	}
+
+	@Test
+	void enableWebMvcAndEnableWebFluxNeedAHandlerBean() {
+		this.servlet.withUserConfiguration(DelegatingWebMvcConfiguration.class)
+			.run((context) -> assertThat(ControllerAdviceBean.findAnnotatedBeans(context)).isEmpty())
+			.withBean(ServletHubExceptionHandler.class)
+			.run((context) -> assertThat(ControllerAdviceBean.findAnnotatedBeans(context)).hasSize(1));
+		this.reactive.withUserConfiguration(DelegatingWebFluxConfiguration.class)
+			.run((context) -> assertThat(ControllerAdviceBean.findAnnotatedBeans(context)).isEmpty())
+			.withBean(ReactiveHubExceptionHandler.class)
+			.run((context) -> assertThat(ControllerAdviceBean.findAnnotatedBeans(context)).hasSize(1));
 	}
 
 	@Test
