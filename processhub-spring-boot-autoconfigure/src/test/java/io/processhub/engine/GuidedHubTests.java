@@ -64,6 +64,27 @@ class GuidedHubTests {
 	}
 
 	@Test
+	void ensureWithAnotherMappingMovesTheProcessWithItsState() {
+		this.cluster.await(this.first.hub.ensure("set", specs("a"), mapped(Map.of("a", name(this.first)))));
+		this.cluster.await(this.first.hub.call("a", "add"));
+		this.cluster.await(this.first.hub.ensure("set", specs("a"), mapped(Map.of("a", name(this.second)))));
+		this.cluster.advance(Duration.ofSeconds(11));
+		assertThat(this.second.parts().supervisor().ids()).containsExactly("a");
+		assertThat(this.cluster.await(this.first.hub.<Long>call("a", "get"))).isOne();
+	}
+
+	@Test
+	void ensureWithAnAbsentNodeKeepsTheStateUntilThatNodeJoins() {
+		this.cluster.await(this.first.hub.ensure("set", specs("a"), mapped(Map.of("a", name(this.first)))));
+		this.cluster.await(this.first.hub.call("a", "add"));
+		this.cluster.await(this.first.hub.ensure("set", specs("a"), mapped(Map.of("a", "address of m4"))));
+		Member fourth = this.cluster.join("m4");
+		this.cluster.advance(MOMENT);
+		assertThat(fourth.parts().supervisor().ids()).containsExactly("a");
+		assertThat(this.cluster.await(this.first.hub.<Long>call("a", "get"))).isOne();
+	}
+
+	@Test
 	void everyProcessMustHaveANode() {
 		StartOptions options = StartOptions.defaults().withChildMapping(Map.of("a", List.of(name(this.first))));
 		assertThatThrownBy(() -> this.first.hub.start(specs("a", "b"), options))
