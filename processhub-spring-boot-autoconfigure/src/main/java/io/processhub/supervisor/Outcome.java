@@ -150,9 +150,8 @@ record Outcome(Kind kind, Envelope envelope, @Nullable Object value, @Nullable T
 				// Log a missing handler without a stack trace, because the text is
 				// sufficient
 				Throwable shown = (this.error instanceof MessageHandlerException) ? null : this.error;
-				String text = ((this.envelope instanceof ReminderTick)
-						? "A reminder cannot be delivered, and is kept as failed. " : "A message was dropped. ")
-						+ ErrorText.message(this.error);
+				String text = ((this.envelope instanceof ReminderTick) ? "A reminder cannot be delivered. "
+						: "A message was dropped. ") + ErrorText.message(this.error);
 				context.dropped.warn(() -> text, shown);
 			}
 		}

@@ -211,7 +211,7 @@ final class RestartHandler {
 		}
 		else if (restarts.isAtLimit(backoff)) {
 			SafeLog.warn(SupervisorContext.logger,
-					text("crashed %d times in a row, and is started again every %d ms: %s"
+					text("crashed %d times in a row, and is started again at least every %d ms: %s"
 						.formatted(restarts.consecutiveCount(), backoff.maxDelay().toMillis(), ErrorText.of(crash))),
 					null);
 		}
