@@ -378,7 +378,7 @@ final class HandlerInvocation {
 	}
 
 	private void completeFromAnyThread(Outcome outcome) {
-		AtomicHandler atomic = atomic();
+		AtomicHandler atomic = this.turn.atomicHandler();
 		if (this.persistence.projected() != null || (atomic != null && atomic.hasWrites())) {
 			// The projection blocks, which the thread that completes a stage may not
 			// allow. Held writes park the turn again
@@ -389,13 +389,8 @@ final class HandlerInvocation {
 		}
 	}
 
-	private @Nullable AtomicHandler atomic() {
-		HandlerCommit commit = this.turn.commit();
-		return (commit != null) ? commit.atomic() : null;
-	}
-
 	private Outcome commitWrites(Outcome outcome) {
-		AtomicHandler atomic = atomic();
+		AtomicHandler atomic = this.turn.atomicHandler();
 		return (atomic != null) ? atomic.commitWrites(outcome) : outcome;
 	}
 
