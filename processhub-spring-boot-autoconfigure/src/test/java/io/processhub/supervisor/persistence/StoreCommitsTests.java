@@ -43,6 +43,25 @@ class StoreCommitsTests {
 	}
 
 	@Test
+	void changeOfACrashedInstanceIsCommittedOnceByItsSuccessor() {
+		PendingMessage message = new PendingMessage(new HandledMessage(7, null));
+		this.cell.commits().includeAfterRestart(message);
+		for (int i = 0; i < 2; i++) {
+			this.cell.crash();
+			this.cell.restart();
+			this.cell.settle();
+		}
+		assertThat(this.cell.writer.written).extracting(Snapshot::messages).containsExactly(List.of(message));
+	}
+
+	@Test
+	void checkpointCountsAsASnapshot() {
+		long before = this.cell.commits().snapshots();
+		this.cell.checkpoint("changed");
+		assertThat(this.cell.commits().snapshots()).isEqualTo(before + 1);
+	}
+
+	@Test
 	void excludedMessageIsNotCommitted() {
 		PendingMessage message = this.cell.send(null);
 		this.cell.commits().exclude(message);
