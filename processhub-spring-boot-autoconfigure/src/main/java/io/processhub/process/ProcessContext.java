@@ -134,7 +134,8 @@ public interface ProcessContext {
 	 * transaction that includes the checkpoint
 	 * @throws IllegalStateException if the state of this process type is not
 	 * {@linkplain io.processhub.annotation.HubProcess#durable() durable}, or cannot be
-	 * serialized
+	 * serialized; or if an atomic handler without {@code STORE} has already sent or
+	 * cancelled a durable message or a task
 	 */
 	default CompletableFuture<Void> checkpoint() {
 		throw new UnsupportedOperationException("checkpoint() is not implemented by " + getClass().getName());

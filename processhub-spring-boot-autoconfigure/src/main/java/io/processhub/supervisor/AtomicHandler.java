@@ -17,6 +17,8 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 import io.processhub.state.Snapshot;
 import io.processhub.supervisor.persistence.Savepoint;
 
@@ -162,13 +164,22 @@ final class AtomicHandler {
 		}
 	}
 
+	/**
+	 * Refuse a checkpoint while writes are held. The checkpoint would keep the changes of
+	 * the handler even if those writes failed.
+	 */
+	void checkCheckpointAllowed() {
+		Assert.state(this.writes.isEmpty(), () -> this.cell.context.persistence.describe(this.cell.id, """
+				a checkpoint cannot include the durable messages, tasks and cancellations of an atomic handler: \
+				set 'durable = STORE' in the @HubProcess annotation, which commits them with the state"""));
+	}
+
 	void afterCheckpoint(Snapshot snapshot) {
 		synchronized (this.cell) {
 			this.savepoint = new Savepoint(this.cell.persistence(), snapshot);
 			this.irrevocable = this.held.size();
 			this.checkpointed = true;
 		}
-		decideWrites(true);
 	}
 
 	/**

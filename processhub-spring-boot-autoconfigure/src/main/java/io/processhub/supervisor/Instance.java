@@ -684,6 +684,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 		if (this.crash instanceof MessageRefusedException refusal) {
 			throw refusal;
 		}
+		HandlerCommit.of(this).map(HandlerCommit::atomic).ifPresent(AtomicHandler::checkCheckpointAllowed);
 		return this.cell.persistence().checkpoint(this);
 	}
 
