@@ -31,6 +31,7 @@ import io.processhub.store.ProcessStore;
 import io.processhub.store.StoredState;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.HubScheduler;
 
 /**
  * Deletes the processes that have been passivated for longer than their type allows. One
@@ -80,7 +81,10 @@ public final class ProcessExpiry {
 	}
 
 	private CompletionStage<Void> scanIfDue(Rule rule, AtomicReference<Instant> nextScan) {
-		Instant now = Instant.ofEpochMilli(this.context.scheduler().currentTimeMillis());
+		// Rows carry the uncorrected time of a node. Take the earlier clock, so that
+		// neither this node nor the database can cause an early deletion by running ahead
+		HubScheduler scheduler = this.context.scheduler();
+		Instant now = Instant.ofEpochMilli(Math.min(scheduler.currentTimeMillis(), scheduler.sharedTimeMillis()));
 		if (now.isBefore(nextScan.get())) {
 			return CompletableFuture.completedStage(null);
 		}

@@ -25,6 +25,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.directory.Slots;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.database.StoreAccess;
+import io.processhub.engine.database.StoreTime;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.view.Nodes;
@@ -38,6 +39,7 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TypeNames;
 import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ManualTime;
+import io.processhub.time.HubScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
@@ -47,7 +49,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.spy;
 
 /**
- * Tests that {@link ProcessExpiry} gets past a removal that hangs or fails.
+ * Tests for {@link ProcessExpiry} with a wrong clock, and removals that hang or fail.
  */
 @Tag("integration")
 class ProcessExpiryTests {
@@ -85,7 +87,21 @@ class ProcessExpiryTests {
 		assertThat(this.attempts).isEqualTo(4);
 	}
 
+	@Test
+	void nodeWhoseClockIsAheadOfTheDatabaseDeletesNothingEarly() {
+		StoreTime skewed = new StoreTime(this.time, "hub", () -> Instant.EPOCH, Runnable::run);
+		skewed.refresh();
+		expire(skewed);
+		assertThat(this.attempts).isZero();
+		this.time.advance(Duration.ofMinutes(4));
+		assertThat(this.store.list("hub", "", "", 10)).isEmpty();
+	}
+
 	private void expire() {
+		expire(this.time);
+	}
+
+	private void expire(HubScheduler scheduler) {
 		IntStream.range(1000, 2000).mapToObj((index) -> "p-" + index).forEach((id) -> {
 			this.store.take("hub",
 					List.of(new TakeRequest(id, Slots.of(id), 1, 1, "node", new byte[1], TakeCause.STARTED)));
@@ -103,7 +119,7 @@ class ProcessExpiryTests {
 		given(type.states()).willReturn(new PersistenceSettings(Durability.STORE, 1, null, null, projection));
 		Nodes nodes = mock(Nodes.class, Answers.RETURNS_DEEP_STUBS);
 		given(nodes.cluster().isFirstWithStoreOf(any())).willReturn(true);
-		HubContext context = new HubContext("hub", new HubNode("1", "m1"), Map.of("p", type), Duration.ZERO, this.time,
+		HubContext context = new HubContext("hub", new HubNode("1", "m1"), Map.of("p", type), Duration.ZERO, scheduler,
 				Runnable::run, new Random(1));
 		new ProcessExpiry(context, nodes, mock(NodeReadiness.class, (call) -> true), requests(context), (id) -> false,
 				(request) -> false)
