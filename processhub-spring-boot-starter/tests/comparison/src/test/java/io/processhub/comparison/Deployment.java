@@ -51,7 +51,8 @@ final class Deployment implements AutoCloseable {
 		this.log = directory.resolve(contender.id() + ".log");
 		String url = server.createDatabase(contender.id());
 		List<Integer> ports = Stream.generate(FreePorts::next).limit(contender.nodes()).toList();
-		String members = ports.stream().map((port) -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+		String discovery = (ports.size() > 1) ? "--processhub.cluster.discovery=jdbc"
+				: "--processhub.cluster.members=127.0.0.1:" + ports.get(0);
 		for (int port : ports) {
 			this.nodes.add(new NodeJvm(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 					"-Xms1g", "-Xmx1g", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=" + (quick ? 1 : 4),
@@ -59,8 +60,7 @@ final class Deployment implements AutoCloseable {
 					"--comparison.quick=" + quick, "--comparison.nodes=" + contender.nodes(),
 					"--comparison.journal=" + ((contender == Contender.WITH_JOURNAL) ? "30d" : ""),
 					"--spring.application.name=" + contender.id(), "--processhub.cluster.port=" + port,
-					"--processhub.cluster.direct-port=" + FreePorts.next(), "--processhub.cluster.members=" + members),
-					this.log));
+					"--processhub.cluster.direct-port=" + FreePorts.next(), discovery), this.log));
 		}
 	}
 

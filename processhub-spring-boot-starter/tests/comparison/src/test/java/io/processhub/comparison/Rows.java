@@ -50,6 +50,8 @@ final class Rows {
 					(beans) -> carts(beans).spread(64)),
 			new Row("cart-1", "change one of 10,000 carts, 1 caller", Metric.LATENCY, 3, JDBC_AND_PEKKO,
 					(beans) -> carts(beans).spread(1)),
+			new Row("cart-atomic", "change one of 10,000 atomic carts, 64 callers", Metric.THROUGHPUT, 1, JDBC,
+					(beans) -> carts(beans).atomic(64)),
 			new Row("cart-hot", "change the same cart, 64 callers", Metric.THROUGHPUT, 1, JDBC_AND_PEKKO,
 					(beans) -> carts(beans).hot(64)),
 			new Row("cart-transaction", "change a cart and insert a row in one transaction, 64 callers",
@@ -94,10 +96,10 @@ final class Rows {
 			new Row("journal-transaction",
 					"with a journal: change a cart and insert a row in one transaction, 64 callers", Metric.THROUGHPUT,
 					3, JOURNAL, (beans) -> carts(beans).audited(64)),
-			new Row("cluster-64", "three nodes: change one of 10,000 carts, 64 callers", Metric.THROUGHPUT, 10, CLUSTER,
-					(beans) -> carts(beans).spread(64)),
-			new Row("cluster-1", "three nodes: change one of 10,000 carts, 1 caller", Metric.LATENCY, 3, CLUSTER,
-					(beans) -> carts(beans).spread(1)));
+			new Row("cluster-64", "three nodes: change one of 10,000 atomic carts, 64 callers", Metric.THROUGHPUT, 10,
+					CLUSTER, (beans) -> carts(beans).atomic(64)),
+			new Row("cluster-1", "three nodes: change one of 10,000 atomic carts, 1 caller", Metric.LATENCY, 3, CLUSTER,
+					(beans) -> carts(beans).atomic(1)));
 
 	private Rows() {
 	}

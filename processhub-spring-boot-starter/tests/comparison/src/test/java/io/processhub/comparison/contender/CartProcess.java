@@ -35,6 +35,11 @@ abstract class CartProcess implements CartOperations {
 
 	}
 
+	@HubProcess(value = "atomic", onDemand = "atomic-*", durable = Durability.STORE, idle = "1h", atomic = true)
+	static class Atomic extends CartProcess {
+
+	}
+
 	@HubProcess(value = "audited", onDemand = Carts.AUDITED + "*", durable = Durability.STORE, idle = "1h",
 			journal = "${comparison.journal}")
 	static class Audited extends CartProcess {

@@ -34,8 +34,8 @@ import io.processhub.comparison.load.Workflows;
  */
 @EnableAutoConfiguration
 @Import({ LoadContext.class, CartLoads.class, WorkflowLoads.class, FanOutLoads.class, TaskLoads.class, HubTasks.class,
-		Completions.class, CartProcess.Plain.class, CartProcess.Audited.class, OrderProcess.class,
-		FanOutProcess.class })
+		Completions.class, CartProcess.Plain.class, CartProcess.Atomic.class, CartProcess.Audited.class,
+		OrderProcess.class, FanOutProcess.class })
 class HubApplication implements Carts, Workflows, FanOuts, Tasks {
 
 	private final ProcessHubOperations hub;
@@ -97,7 +97,7 @@ class HubApplication implements Carts, Workflows, FanOuts, Tasks {
 
 	@Override
 	public String cartsQuery() {
-		return "SELECT process_id, convert_from(state, 'UTF8') FROM processhub_process WHERE process_id ~ '^(cart|audited)-'";
+		return "SELECT process_id, convert_from(state, 'UTF8') FROM processhub_process WHERE process_id ~ '^(cart|atomic|audited)-'";
 	}
 
 	@Override

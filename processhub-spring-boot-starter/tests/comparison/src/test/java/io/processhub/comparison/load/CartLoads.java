@@ -52,6 +52,10 @@ public final class CartLoads implements Verifiable {
 		return spread("cart-", callers);
 	}
 
+	public Load atomic(int callers) {
+		return spread("atomic-", callers);
+	}
+
 	public Load audited(int callers) {
 		this.context.jdbc().execute("""
 				CREATE TABLE IF NOT EXISTS audit (
