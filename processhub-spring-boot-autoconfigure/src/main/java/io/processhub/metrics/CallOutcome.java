@@ -8,6 +8,7 @@ package io.processhub.metrics;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.CallTimeoutException;
+import io.processhub.IdempotencyKeyMismatchException;
 import io.processhub.MessageHandlerException;
 import io.processhub.MessageSerializationException;
 import io.processhub.ProcessCallException;
@@ -24,7 +25,8 @@ enum CallOutcome {
 	ANSWERED,
 
 	/**
-	 * The handler threw an exception, no handler matched, or serialization failed.
+	 * The handler threw an exception, no handler matched, serialization failed, or the
+	 * idempotency key belongs to another call.
 	 */
 	FAILED,
 
@@ -47,7 +49,8 @@ enum CallOutcome {
 			return TIMEOUT;
 		}
 		boolean handled = failure instanceof ProcessCallException || failure instanceof MessageHandlerException
-				|| failure instanceof MessageSerializationException;
+				|| failure instanceof MessageSerializationException
+				|| failure instanceof IdempotencyKeyMismatchException;
 		return handled ? FAILED : UNAVAILABLE;
 	}
 
