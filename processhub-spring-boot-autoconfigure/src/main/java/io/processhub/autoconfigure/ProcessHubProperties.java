@@ -145,8 +145,8 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	 * It has no authentication of its own.
 	 * @param path Path of the dashboard, relative to the context path.
 	 * @param readOnly Whether the dashboard is read-only. If not, everyone who can access
-	 * it can also move processes, drain nodes, and repeat (redrive) or drop durable
-	 * messages.
+	 * it can also move processes, drain nodes, pause and resume tasks, and repeat
+	 * (redrive) or drop durable messages and reminders.
 	 */
 	public record Dashboard(@DefaultValue("false") boolean enabled, @DefaultValue("/processhub") String path,
 			@DefaultValue("true") boolean readOnly) {

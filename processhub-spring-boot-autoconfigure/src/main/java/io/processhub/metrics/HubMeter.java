@@ -115,7 +115,7 @@ public enum HubMeter implements MeterDocumentation, DescribedMeter {
 	 * thread or node are timed.
 	 */
 	CALLS("processhub.calls", Meter.Type.TIMER, null,
-			"Calls from this node that waited for another thread or node. The outcome is `answered`, `failed` (the handler threw, or there was none), `timeout` or `unavailable`",
+			"Calls from this node that waited for another thread or node. The outcome is `answered`, `failed` (the handler threw or was missing, serialization failed, or an idempotency key was misused), `timeout` or `unavailable`",
 			HubTag.PLACE, HubTag.OUTCOME),
 
 	/**
@@ -166,8 +166,8 @@ public enum HubMeter implements MeterDocumentation, DescribedMeter {
 	 * Attempts to handle durable messages.
 	 */
 	DURABLE_MESSAGES("processhub.durable.messages", Meter.Type.COUNTER, null,
-			"Attempts of processes on this node to handle durable messages. The outcome is `handled`, `retried` if "
-					+ "another attempt follows, or `failed` after the last one",
+			"Attempts on this node to handle durable messages and tasks. The outcome is `handled`, `retried` if "
+					+ "another attempt or the `@OnFailure` method of a requester follows, or else `failed`",
 			HubTag.OUTCOME),
 
 	/**

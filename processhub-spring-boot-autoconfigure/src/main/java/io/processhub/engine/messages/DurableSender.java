@@ -275,7 +275,7 @@ public final class DurableSender {
 						"The durable message %s to %s of hub '%s' %s".formatted(message.name(),
 								TaskType.describe(message.processId()), this.calls.hubId(),
 								(failure != null)
-										? "may or may not have been stored. Only one with a key is safe to send again"
+										? "may or may not have been stored. Only one with a key is safe to send again, unless it is a replacement"
 										: otherwise),
 						(failure != null) ? FailureCode.unwrap(failure) : null);
 			}
