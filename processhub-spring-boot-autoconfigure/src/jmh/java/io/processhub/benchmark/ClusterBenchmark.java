@@ -34,11 +34,12 @@ import io.processhub.benchmark.node.BenchmarkApplication;
  * <p>
  * There are also {@code baseline}, which compares durable calls with {@code pgbench} and
  * {@code IMap.set}; {@code cold}; {@code move-busy}; {@code tls}; {@code quorum};
- * {@code messages}; {@code kill-oldest}; {@code call-alone}, which leaves out the
- * comparisons; {@code store}, which kills one node and then all, with {@code --counts}
- * processes in a database; and {@code large}, which starts a million processes.
- * {@code --jvm-arguments} are for the nodes. {@code --before=JAR} takes each measurement
- * with another build of {@code processhub-spring-boot-autoconfigure} first.
+ * {@code messages}; {@code messages-h2}; {@code wake}; {@code remind};
+ * {@code kill-oldest}; {@code call-alone}, which leaves out the comparisons;
+ * {@code store}, which kills one node and then all, with {@code --counts} processes in a
+ * database; and {@code large}, which starts a million processes. {@code --jvm-arguments}
+ * are for the nodes. {@code --before=JAR} takes each measurement with another build of
+ * {@code processhub-spring-boot-autoconfigure} first.
  * <p>
  * {@code call} and {@code start-one} print a timeline across all nodes for the median,
  * the 99th and 99.9th percentile and the slowest one, from a round of their own.
