@@ -129,7 +129,8 @@ public record StartOptions(Duration timeout, boolean checkExisting, OnFailure on
 		CONTINUE,
 
 		/**
-		 * Stop the started processes again.
+		 * Stop the newly created processes again. A process that was passivated or had
+		 * failed permanently keeps running, because a stop would delete its state.
 		 */
 		ROLLBACK
 

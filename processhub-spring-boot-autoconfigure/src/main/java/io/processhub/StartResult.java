@@ -160,7 +160,7 @@ public record StartResult(String hub, Status status, Map<String, Map<HubNode, Pr
 		FAILED,
 
 		/**
-		 * Some processes failed to start, so the others were stopped again.
+		 * Some processes failed to start, so the newly created ones were stopped again.
 		 */
 		ROLLED_BACK
 

@@ -8,6 +8,9 @@ package io.processhub.engine.lifecycle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,9 +22,11 @@ import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import io.processhub.HubNode;
 import io.processhub.ProcessError;
 import io.processhub.ProcessError.Reason;
 import io.processhub.ProcessHubException;
+import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
 import io.processhub.ProcessUnavailableException;
@@ -42,6 +47,7 @@ import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.routing.CallContext;
 import io.processhub.engine.routing.CallFuture;
+import io.processhub.engine.rows.PassivatedProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
@@ -93,13 +99,17 @@ public final class ProcessCommands {
 
 	private final StartResults results;
 
+	private final PassivatedProcesses passivated;
+
 	private final RateLimitedLog failures;
 
 	public ProcessCommands(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			AbsenceCheck absence, Observer observer, NodeReadiness readiness, CallContext calls, Stopper stopper,
-			Starter starter, SpecReader specs, StartErrors startErrors, StartResults results) {
+			Starter starter, SpecReader specs, StartErrors startErrors, StartResults results,
+			PassivatedProcesses passivated) {
 		this.startErrors = startErrors;
 		this.results = results;
+		this.passivated = passivated;
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -260,6 +270,29 @@ public final class ProcessCommands {
 
 	private CompletionStage<StartResult> requestStart(List<StoredSpec> stored, StartOptions options, boolean retrying,
 			long from) {
+		if (options.onFailure() == OnFailure.CONTINUE) {
+			return requestStart(stored, options, retrying, from, Set.of());
+		}
+		// A stop deletes the state, so a rollback must spare the processes that already
+		// exist as passivated or permanently failed
+		Set<String> created = stored.stream()
+			.map(StoredSpec::id)
+			.filter((id) -> this.registry.get(id) == null)
+			.collect(Collectors.toCollection(HashSet::new));
+		return TimeLimit
+			.withDirectoryDeadline(this.context, this.passivated.find(created), from + options.timeout().toNanos())
+			.thenCompose((found) -> {
+				found.forEach((spec) -> created.remove(spec.id()));
+				return requestStart(stored, options, retrying, from, created);
+			});
+	}
+
+	/**
+	 * Start processes, and clean up after those that fail.
+	 * @param revocable the ids of the processes to stop again if any start fails
+	 */
+	private CompletionStage<StartResult> requestStart(List<StoredSpec> stored, StartOptions options, boolean retrying,
+			long from, Set<String> revocable) {
 		ProcessStartRequest request = new ProcessStartRequest(this.context.token(), 0, options.checkExisting(), stored,
 				retrying, false);
 		Set<String> permanentlyFailed = permanentlyFailed(stored);
@@ -268,8 +301,8 @@ public final class ProcessCommands {
 					(started) -> undoFailedStarts(request, started, permanentlyFailed).thenApply((done) -> started))
 			.thenCompose((started) -> {
 				log(options.disableLogging(), "started", started.ids().size(), started.errors(), from);
-				return (started.errors().isEmpty() || options.onFailure() == OnFailure.CONTINUE)
-						? CompletableFuture.completedStage(started) : rollBack(request, started, options);
+				return started.errors().isEmpty() ? CompletableFuture.completedStage(started)
+						: rollBack(request, started, options, revocable);
 			});
 	}
 
@@ -367,13 +400,17 @@ public final class ProcessCommands {
 	}
 
 	private CompletionStage<StartResult> rollBack(ProcessStartRequest request, StartResult started,
-			StartOptions options) {
-		if (started.ids().isEmpty()) {
+			StartOptions options, Set<String> revocable) {
+		Set<String> withdrawn = new LinkedHashSet<>(started.ids());
+		withdrawn.retainAll(revocable);
+		if (withdrawn.isEmpty()) {
 			return CompletableFuture.completedStage(started);
 		}
-		return this.stopper.withdraw(started.ids(), request.token(), deadlineAfter(options.timeout()))
-			.thenApply((stopped) -> new StartResult(this.context.hubId(), Status.ROLLED_BACK, Map.of(),
-					started.errors(), true, started.ids()));
+		Map<String, Map<HubNode, ProcessReference>> kept = new LinkedHashMap<>(started.started());
+		kept.keySet().removeAll(withdrawn);
+		return this.stopper.withdraw(withdrawn, request.token(), deadlineAfter(options.timeout()))
+			.thenApply((stopped) -> new StartResult(this.context.hubId(), Status.ROLLED_BACK, kept, started.errors(),
+					true, withdrawn));
 	}
 
 	/**
