@@ -73,7 +73,8 @@ abstract class AbstractWorkflowTests {
 	void ask(String id, Consumer<ProcessContext> handler) {
 		this.steps.once("ask", (run) -> handler.accept(run.context()));
 		this.hub.call(id, "ask").join();
-		this.tester.awaitQuiet();
+		// A handler may make hundreds of requests, whose speed is not under test
+		this.tester.awaitQuiet(Duration.ofMinutes(1));
 	}
 
 	/**
