@@ -71,10 +71,13 @@ abstract class AbstractWorkflowTests {
 	 * Run code in a handler of a process, which logs "ask".
 	 */
 	void ask(String id, Consumer<ProcessContext> handler) {
+		askWithoutWaiting(id, handler);
+		this.tester.awaitQuiet();
+	}
+
+	void askWithoutWaiting(String id, Consumer<ProcessContext> handler) {
 		this.steps.once("ask", (run) -> handler.accept(run.context()));
 		this.hub.call(id, "ask").join();
-		// A handler may make hundreds of requests, whose speed is not under test
-		this.tester.awaitQuiet(Duration.ofMinutes(1));
 	}
 
 	/**

@@ -207,8 +207,10 @@ class ChildWorkflowTests extends AbstractWorkflowTests {
 	@Tag("integration")
 	@Tag("extended")
 	void requestAboveTheLimitFails() {
-		ask(REQUESTER, (context) -> IntStream.range(0, 501)
+		askWithoutWaiting(REQUESTER, (context) -> IntStream.range(0, 501)
 			.forEach((i) -> context.request(CHILD, new Work("a"), UNTIL_COMPLETE)));
+		// The speed of these many requests is not under test
+		this.tester.awaitQuiet(Duration.ofMinutes(1));
 		advance(50);
 		assertThat(log(REQUESTER)).containsExactly("ask", "failed 3 times a");
 		complete();
