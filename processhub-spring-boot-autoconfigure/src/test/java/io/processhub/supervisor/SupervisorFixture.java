@@ -99,11 +99,6 @@ final class SupervisorFixture {
 	@Nullable StateTransaction transaction;
 
 	/**
-	 * Thrown once, when the supervisor asks for the time.
-	 */
-	@Nullable Error clockFailure;
-
-	/**
 	 * Run once, when the supervisor asks for the time.
 	 */
 	@Nullable Runnable onClockRead;
@@ -297,11 +292,6 @@ final class SupervisorFixture {
 			if (action != null) {
 				SupervisorFixture.this.onClockRead = null;
 				action.run();
-			}
-			Error error = SupervisorFixture.this.clockFailure;
-			if (error != null) {
-				SupervisorFixture.this.clockFailure = null;
-				throw error;
 			}
 			return SupervisorFixture.this.scheduler.nanoTime();
 		}

@@ -276,7 +276,9 @@ class SupervisorHostileTests {
 		start("p");
 		TestEnvelope call = this.fixture.call("p", "a");
 		TestEnvelope next = this.fixture.call("p", "b");
-		this.fixture.clockFailure = new OutOfMemoryError("Told to run out");
+		this.fixture.onClockRead = () -> {
+			throw new OutOfMemoryError("Told to run out");
+		};
 		this.fixture.advance(Duration.ofSeconds(1));
 		assertThat(output).contains("recovering from an internal error").contains("Told to run out");
 		assertThat(call.answer).isCompleted();
