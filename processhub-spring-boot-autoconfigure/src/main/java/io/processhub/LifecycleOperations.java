@@ -153,8 +153,8 @@ public interface LifecycleOperations {
 	 * @param metadata the new metadata
 	 * @return a future that completes when the cluster has recorded the change; fails
 	 * with {@link ProcessNotFoundException} if the process does not exist or is
-	 * passivated, with {@link ProcessUnavailableException} if this node has the process
-	 * type but cannot store the change, or with {@link HubPartitionedException}
+	 * passivated, with {@link ProcessUnavailableException} if the change cannot be
+	 * stored, or with {@link HubPartitionedException}
 	 */
 	CompletableFuture<Void> updateMetadata(String id, Map<String, String> metadata);
 

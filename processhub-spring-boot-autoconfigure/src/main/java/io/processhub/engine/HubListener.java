@@ -110,7 +110,6 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		this.hub.events.registryChanged(before, change);
 		this.hub.history.registryChanged(before, change.record());
 		this.hub.sharedCopies.registryChanged(before, change);
-		this.hub.stored.registryChanged(before, change.record());
 		this.hub.replicated.registryChanged(change);
 		this.hub.superseded.registryChanged(before, change.record());
 		if (this.hub.durable != null) {

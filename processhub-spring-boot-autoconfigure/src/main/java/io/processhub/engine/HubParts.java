@@ -404,8 +404,8 @@ final class HubParts {
 		this.sleeping = new PassivatedProcesses(this.context, types, requests);
 		this.presence = new ProcessPresence(this.context, this.registry, this.synchronizer, this.sleeping);
 		StateTranscoder states = new StateTranscoder(codec);
-		this.stored = new StoredProcesses(this.context, this.registry, this.directory, this.nodes, types, requests,
-				this.busy, this::stateLeft, this.sleeping, states);
+		this.stored = new StoredProcesses(this.context, this.registry, this.directory, this.nodes, this.requests, types,
+				requests, this.busy, this::stateLeft, this.sleeping, states);
 		this.lost = new DirectoryRestorer(this.context, this.registry, this.directory, types, requests);
 		this.separateClusters = new SeparateClusterDetector(this.context, this.registry, this.directory, readiness,
 				requests);

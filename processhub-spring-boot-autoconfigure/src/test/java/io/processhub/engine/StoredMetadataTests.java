@@ -20,6 +20,8 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.StartOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.Slots;
+import io.processhub.engine.protocol.MessageKind;
+import io.processhub.engine.protocol.Protocol;
 import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,25 +59,57 @@ class StoredMetadataTests {
 
 	@Test
 	void updateFromANodeWithoutTheTypeSurvivesPassivation() {
-		this.cluster.types = (name) -> List.of();
-		this.cluster.await(this.cluster.join("gateway").hub.updateMetadata(this.id, BERLIN));
+		this.cluster.await(joinGateway().hub.updateMetadata(this.id, BERLIN));
 		this.cluster.advance(Duration.ofMinutes(3));
 		assertThat(this.cluster.directory()).isEmpty();
 		assertThat(metadata(this.first, this.id)).isEqualTo(BERLIN);
 	}
 
 	@Test
-	void lastOfSeveralUpdatesFromANodeWithoutTheTypeIsStoredAfterADelay() {
-		this.cluster.types = (name) -> name.equals("gateway") ? List.of() : List.of(TestCluster.TYPE);
-		Member gateway = this.cluster.join("gateway");
+	void updatesFromANodeWithoutTheTypeWaitForTheStoreAndTheLastOneWins() {
+		Member gateway = joinGateway();
 		this.cluster.locks.lockProcess(this.id);
-		this.cluster.await(gateway.hub.updateMetadata(this.id, Map.of("city", "Bonn")));
+		CompletableFuture<Void> earlier = gateway.hub.updateMetadata(this.id, Map.of("city", "Bonn"));
 		this.cluster.advance(Duration.ofSeconds(1));
-		this.cluster.await(gateway.hub.updateMetadata(this.id, BERLIN));
+		CompletableFuture<Void> later = gateway.hub.updateMetadata(this.id, BERLIN);
+		this.cluster.run();
+		assertThat(List.of(earlier, later)).noneMatch(CompletableFuture::isDone);
 		this.cluster.locks.unlockAll();
-		this.cluster.advance(Duration.ofSeconds(10));
+		this.cluster.await(CompletableFuture.allOf(earlier, later));
 		this.cluster.kill(gateway);
 		assertThat(metadata(restartCluster(), this.id)).isEqualTo(BERLIN);
+	}
+
+	@Test
+	void forwardedUpdateIsStoredByAnotherNodeIfItsReceiverIsLost() {
+		Member gateway = joinGateway();
+		this.cluster.lost.add(MessageKind.STORE_METADATA);
+		CompletableFuture<Void> update = gateway.hub.updateMetadata(this.id, BERLIN);
+		this.cluster.run();
+		assertThat(update).isNotDone();
+		this.cluster.lost.clear();
+		this.cluster.kill(this.second);
+		this.cluster.await(update);
+		this.cluster.advance(Duration.ofMinutes(3));
+		assertThat(this.cluster.directory()).isEmpty();
+		assertThat(metadata(this.first, this.id)).isEqualTo(BERLIN);
+	}
+
+	@Test
+	void updateIsNotForwardedToANodeOfTheLastRelease() {
+		Member older = this.cluster.begin("older");
+		older.protocol = Protocol.OLDEST;
+		this.cluster.await(older.engine.start());
+		Member gateway = joinGateway();
+		this.cluster.leave(this.first);
+		this.cluster.leave(this.second);
+		this.cluster.await(gateway.hub.updateMetadata(this.id, BERLIN));
+		assertThat(this.cluster.sent(MessageKind.STORE_METADATA)).isEmpty();
+	}
+
+	@Test
+	void forwardedUpdateThatCannotBeStoredFails() {
+		assertUpdateOfALockedRowFails(joinGateway());
 	}
 
 	@Test
@@ -109,9 +143,26 @@ class StoredMetadataTests {
 	}
 
 	@Test
+	void retryAfterAPassivationDoesNotOverwriteALaterUpdate() {
+		this.cluster.withoutStore.add(this.first);
+		this.first.hub.updateMetadata(this.id, Map.of("city", "Bonn"));
+		this.cluster.run();
+		this.cluster.await(this.second.hub.updateMetadata(this.id, BERLIN));
+		this.cluster.advance(Duration.ofMinutes(3));
+		assertThat(this.cluster.directory()).isEmpty();
+		this.cluster.withoutStore.clear();
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(metadata(this.second, this.id)).isEqualTo(BERLIN);
+	}
+
+	@Test
 	void updateThatCannotBeStoredFails() {
+		assertUpdateOfALockedRowFails(this.first);
+	}
+
+	private void assertUpdateOfALockedRowFails(Member caller) {
 		this.cluster.locks.lockProcess(this.id);
-		CompletableFuture<Void> update = this.first.hub.updateMetadata(this.id, BERLIN);
+		CompletableFuture<Void> update = caller.hub.updateMetadata(this.id, BERLIN);
 		this.cluster.advance(Duration.ofSeconds(11));
 		assertThat(update).failsWithin(Duration.ZERO)
 			.withThrowableThat()
@@ -133,6 +184,11 @@ class StoredMetadataTests {
 		int slot = Slots.of("declared");
 		assertThat(this.cluster.store.processes("test", slot, slot))
 			.anySatisfy((row) -> assertThat(row.spec()).asString(StandardCharsets.UTF_8).contains("Berlin"));
+	}
+
+	private Member joinGateway() {
+		this.cluster.types = (name) -> name.equals("gateway") ? List.of() : List.of(TestCluster.TYPE);
+		return this.cluster.join("gateway");
 	}
 
 	private Member restartCluster() {

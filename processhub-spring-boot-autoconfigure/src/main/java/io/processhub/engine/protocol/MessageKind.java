@@ -227,7 +227,13 @@ public enum MessageKind {
 	 * Names processes that have completed or been removed, so that the receiver reads the
 	 * results that it waits for. An empty list stands for all processes.
 	 */
-	RESULTS;
+	RESULTS,
+
+	/**
+	 * Requests that the receiver write updated metadata to the store; the reply has the
+	 * reason if the write failed.
+	 */
+	STORE_METADATA;
 
 	private static final MessageKind[] KINDS = values();
 

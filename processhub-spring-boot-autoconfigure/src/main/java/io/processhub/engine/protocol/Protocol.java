@@ -77,6 +77,11 @@ public final class Protocol {
 	 */
 	public static final int STATIC_PROCESSES = 10;
 
+	/**
+	 * The first protocol version in which a node stores metadata for another node.
+	 */
+	public static final int FORWARDED_METADATA = 10;
+
 	private Protocol() {
 	}
 

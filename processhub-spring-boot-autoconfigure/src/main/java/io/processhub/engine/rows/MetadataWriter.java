@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.springframework.util.Assert;
 
@@ -22,9 +23,9 @@ import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
-import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
+import io.processhub.registry.Registry;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StoredProcess;
 import io.processhub.time.Backoff;
@@ -46,6 +47,8 @@ final class MetadataWriter {
 
 	private final HubContext context;
 
+	private final Registry registry;
+
 	private final DirectoryClient directory;
 
 	private final Nodes nodes;
@@ -54,16 +57,14 @@ final class MetadataWriter {
 
 	private final StoreTaker taker;
 
-	private final MetadataWriteQueue background;
-
-	MetadataWriter(HubContext context, DirectoryClient directory, Nodes nodes, StoreRequests store, StoreTaker taker) {
+	MetadataWriter(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes, StoreRequests store,
+			StoreTaker taker) {
 		this.context = context;
+		this.registry = registry;
 		this.directory = directory;
 		this.nodes = nodes;
 		this.store = store;
 		this.taker = taker;
-		this.background = new MetadataWriteQueue(context,
-				(records) -> write(records, context.now() + SETTLE_TIMEOUT.toNanos()));
 	}
 
 	/**
@@ -71,33 +72,17 @@ final class MetadataWriter {
 	 * @return completes with an error for each process unless all writes are confirmed
 	 */
 	CompletionStage<List<ProcessError>> write(List<ProcessRecord> records, Duration timeout) {
-		CompletionStage<List<ProcessError>> written = write(records, this.context.now() + SETTLE_TIMEOUT.toNanos())
+		CompletionStage<List<ProcessError>> written = write(records)
 			.handle((done, failure) -> (failure != null) ? errors(records, ErrorText.rootMessage(failure)) : List.of());
 		return TimeLimit.withTimeout(this.context, written, timeout,
 				() -> errors(records, "the store has not confirmed the write in time, and this node keeps retrying"));
 	}
 
-	/**
-	 * Write the changed metadata of a local process in the background, if the update may
-	 * have come from a node that cannot write the row.
-	 */
-	void registryChanged(ProcessRecord before, ProcessRecord after) {
-		if (before.spec().metadata().equals(after.spec().metadata()) || before.incarnation() != after.incarnation()
-				|| after.replicaNumber() > 0 || !after.node().equals(this.context.node().id())
-				|| isStoredByAllNodes(after.spec().type())) {
-			return;
-		}
-		this.background.add(after);
+	CompletionStage<Void> write(List<ProcessRecord> records) {
+		return write(records, this.context.now() + SETTLE_TIMEOUT.toNanos());
 	}
 
-	private boolean isStoredByAllNodes(String type) {
-		Cluster cluster = this.nodes.cluster();
-		// The types of a node are known only if the node is a target
-		return cluster.stores(type) && cluster.view().targets().size() == cluster.view().nodes().size()
-				&& cluster.types().values().stream().allMatch((types) -> types.contains(type));
-	}
-
-	private List<ProcessError> errors(List<ProcessRecord> records, String reason) {
+	List<ProcessError> errors(List<ProcessRecord> records, String reason) {
 		return records.stream()
 			.map((record) -> new ProcessError(record.id(), null, ProcessError.Reason.UNAVAILABLE,
 					"The new metadata of process '%s' in hub '%s' may not be stored: %s".formatted(record.id(),
@@ -110,10 +95,28 @@ final class MetadataWriter {
 			return CompletableFuture.completedStage(null);
 		}
 		boolean last = this.context.now() >= deadline;
+		Map<String, ProcessRecord> latest = new ConcurrentHashMap<>();
 		return this.store
-			.retryInParts(RequestKind.CONDITIONAL_WRITE, records, this::updateRows, Long.MAX_VALUE, this::failIfRefused)
+			.retryInParts(RequestKind.CONDITIONAL_WRITE, records,
+					(store, some) -> updateRows(store, refresh(some, latest)), Long.MAX_VALUE, this::failIfRefused)
 			.thenCompose((untaken) -> last ? CompletableFuture.completedStage(null)
 					: repeatIfUnsettled(records, Set.copyOf(untaken), deadline));
+	}
+
+	/**
+	 * Replace records with later ones from the registry, so that a retry does not
+	 * overwrite a later update.
+	 * @param latest the records of the previous attempt, which outlive a passivation
+	 */
+	private List<ProcessRecord> refresh(List<ProcessRecord> records, Map<String, ProcessRecord> latest) {
+		return records.stream().map((record) -> {
+			ProcessRecord current = this.registry.get(record.id());
+			if (current != null && current.incarnation() == record.incarnation()
+					&& current.revision() > record.revision()) {
+				latest.put(record.id(), current);
+			}
+			return latest.getOrDefault(record.id(), record);
+		}).toList();
 	}
 
 	/**

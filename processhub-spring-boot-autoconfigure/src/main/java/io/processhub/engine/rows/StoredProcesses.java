@@ -32,6 +32,7 @@ import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
 import io.processhub.engine.database.BatchSender;
 import io.processhub.engine.database.RequestKind;
+import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
@@ -88,6 +89,8 @@ public final class StoredProcesses {
 
 	private final MetadataWriter metadata;
 
+	private final MetadataForwarder metadataForwarder;
+
 	private final BatchSender<Activation, StoreTaker.TakeOutcome> takes;
 
 	private final StaleRowCleaner staleRows;
@@ -99,7 +102,7 @@ public final class StoredProcesses {
 	private final Map<String, Long> created = new ConcurrentHashMap<>();
 
 	public StoredProcesses(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
-			Map<String, ProcessType> types, StoreRequests store, BusyIds busy,
+			Requests requests, Map<String, ProcessType> types, StoreRequests store, BusyIds busy,
 			Function<Activation, @Nullable StateSave> unsavedState, PassivatedProcesses passivated,
 			StateTranscoder states) {
 		this.passivated = passivated;
@@ -115,7 +118,8 @@ public final class StoredProcesses {
 				(outcome) -> outcome.activation().spec().id());
 		this.staleRows = new StaleRowCleaner(context, store);
 		this.taker = new StoreTaker(context, registry, directory, nodes, store, this.specs, states, unsavedState);
-		this.metadata = new MetadataWriter(context, directory, nodes, store, this.taker);
+		this.metadata = new MetadataWriter(context, registry, directory, nodes, store, this.taker);
+		this.metadataForwarder = new MetadataForwarder(context, nodes, requests, this.metadata);
 	}
 
 	/**
@@ -323,17 +327,16 @@ public final class StoredProcesses {
 	 * @return completes with the errors of the processes whose writes are not confirmed
 	 */
 	public CompletionStage<List<ProcessError>> updateMetadata(Collection<ProcessRecord> processes, Duration timeout) {
-		return this.metadata.write(processes.stream().filter((record) -> isStored(record.spec().type())).toList(),
-				timeout);
+		List<ProcessRecord> stored = new ArrayList<>();
+		List<ProcessRecord> others = new ArrayList<>();
+		processes.forEach((record) -> (isStored(record.spec().type()) ? stored : others).add(record));
+		return this.metadata.write(stored, timeout)
+			.thenCombine(this.metadataForwarder.forward(others, timeout),
+					(some, more) -> Stream.concat(some.stream(), more.stream()).toList());
 	}
 
-	/**
-	 * Store the metadata that another node has updated but may be unable to store.
-	 */
-	public void registryChanged(@Nullable ProcessRecord before, @Nullable ProcessRecord after) {
-		if (before != null && after != null && isStored(after.spec().type())) {
-			this.metadata.registryChanged(before, after);
-		}
+	public MetadataForwarder metadataForwarder() {
+		return this.metadataForwarder;
 	}
 
 	/**

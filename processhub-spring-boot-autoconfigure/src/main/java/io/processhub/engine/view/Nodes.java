@@ -261,6 +261,13 @@ public final class Nodes {
 	}
 
 	/**
+	 * Return whether a node keeps the processes of a type in the store.
+	 */
+	public synchronized boolean stores(String nodeId, String type) {
+		return this.known.getOrDefault(this.cluster.member(nodeId), this.self).sharedSettings().stores(type);
+	}
+
+	/**
 	 * Return whether a node was once present and has since departed.
 	 */
 	public synchronized boolean isDeparted(String nodeId) {
