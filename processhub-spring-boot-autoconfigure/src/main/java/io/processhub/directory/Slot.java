@@ -390,10 +390,12 @@ public final class Slot {
 			this.incompleteUpToRevision = this.revision;
 		}
 		rejoin.removed().forEach((id, incarnation) -> addTombstone(id, incarnation, this.records.get(id)));
+		Set<String> authoritative = Set.copyOf(rejoin.authoritative());
 		Map<String, Outcome> outcomes = new HashMap<>();
 		for (ProcessRecord theirs : sortByReplicaNumber(rejoin.records())) {
 			ProcessRecord ours = this.records.get(theirs.id());
-			outcomes.put(theirs.id(), canAdd(theirs) ? changed(rejoin(theirs, ours)) : refused(ours));
+			outcomes.put(theirs.id(), canAdd(theirs)
+					? changed(rejoin(theirs, ours, authoritative.contains(theirs.id()))) : refused(ours));
 		}
 		return reply(rejoin.records().stream().map((theirs) -> outcomes.get(theirs.id())).toList(), List.of());
 	}
@@ -405,7 +407,12 @@ public final class Slot {
 		return records.stream().sorted(Comparator.comparingInt(ProcessRecord::replicaNumber)).toList();
 	}
 
-	private ProcessRecord rejoin(ProcessRecord theirs, @Nullable ProcessRecord ours) {
+	private ProcessRecord rejoin(ProcessRecord theirs, @Nullable ProcessRecord ours, boolean authoritative) {
+		if (authoritative && ours != null && ours.token() != theirs.token()) {
+			dropReplicas(theirs.id());
+			revisionAbove(theirs);
+			return put(theirs.withEpoch(nextEpoch(theirs.node(), theirs.token())));
+		}
 		boolean continued = ours != null && ours.incarnation() == theirs.incarnation()
 				&& ours.node().equals(theirs.node()) && ours.epoch() < theirs.epoch() && ours.handover() == null;
 		// If both records assign the same incarnation to the same node, prefer the

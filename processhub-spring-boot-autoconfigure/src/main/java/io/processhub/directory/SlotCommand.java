@@ -86,9 +86,18 @@ public sealed interface SlotCommand {
 	 * @param memberId the current member id of the node
 	 * @param records the records of the processes that run on the node
 	 * @param removed the removed incarnations, by process id
+	 * @param authoritative the ids of the records that replace those of the slot, because
+	 * the side of the node has had the quorum
 	 */
-	record Rejoin(long knownRevision, String memberId, List<ProcessRecord> records,
-			Map<String, Long> removed) implements SlotCommand {
+	record Rejoin(long knownRevision, String memberId, List<ProcessRecord> records, Map<String, Long> removed,
+			List<String> authoritative) implements SlotCommand {
+
+		/**
+		 * Create a command without authoritative records.
+		 */
+		public Rejoin(long knownRevision, String memberId, List<ProcessRecord> records, Map<String, Long> removed) {
+			this(knownRevision, memberId, records, removed, List.of());
+		}
 
 		@Override
 		public boolean isFromCurrentMember(Predicate<String> members) {
@@ -105,7 +114,11 @@ public sealed interface SlotCommand {
 			// This flag is read only by nodes of the older release c2f0cb6. Without it,
 			// they would handle the rejoin by issuing epochs that the other side of the
 			// network partition may issue as well
-			return writer.writeBoolean(true).toByteArray();
+			writer.writeBoolean(true);
+			if (!this.authoritative.isEmpty()) {
+				writer.writeAll(this.authoritative, WireWriter::writeString);
+			}
+			return writer.toByteArray();
 		}
 
 	}
@@ -220,7 +233,7 @@ public sealed interface SlotCommand {
 			case 3 -> readRecordQuery(reader);
 			case 4 -> new ReadOrphans(Set.copyOf(reader.readAll(WireReader::readString)));
 			case 5 -> new Rejoin(WireFields.readRevision(reader), reader.readString(),
-					reader.readAll(ProcessRecord::readFrom), readRemoved(reader));
+					reader.readAll(ProcessRecord::readFrom), readRemoved(reader), readAuthoritative(reader));
 			case 6 -> new ReadRemoved(WireFields.readProcess(reader), reader.readAll(WireReader::readLong));
 			default -> throw new WireException("Unknown slot command " + kind);
 		};
@@ -230,6 +243,15 @@ public sealed interface SlotCommand {
 		List<String> ids = new ArrayList<>(reader.readAll(WireReader::readString));
 		return (reader.remaining() > 0) ? new ReadWithCheckpoints(ids, reader.readAll(WireReader::readString))
 				: new Read(ids);
+	}
+
+	private static List<String> readAuthoritative(WireReader reader) {
+		if (reader.remaining() <= 1) {
+			return List.of();
+		}
+		// Skip the flag for older releases
+		reader.readBoolean();
+		return reader.readAll(WireFields::readId);
 	}
 
 	private static Map<String, Long> readRemoved(WireReader reader) {

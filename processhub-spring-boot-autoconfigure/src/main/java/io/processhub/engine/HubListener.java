@@ -75,6 +75,7 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 	public void changed(Cluster before, Cluster after) {
 		this.hub.events.clusterChanged(after);
 		this.hub.recovery.clusterChanged(after);
+		this.hub.mergeBarrier.clusterChanged(before, after);
 		this.hub.quorum.clusterChanged(before, after);
 		if (this.hub.memberList != null) {
 			this.hub.memberList.clusterChanged(before, after);

@@ -45,6 +45,7 @@ import io.processhub.engine.events.History;
 import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.events.MembershipLog;
 import io.processhub.engine.events.Observer;
+import io.processhub.engine.heal.MergeBarrier;
 import io.processhub.engine.heal.QuorumGuard;
 import io.processhub.engine.heal.Recovery;
 import io.processhub.engine.heal.Rejoin;
@@ -136,6 +137,7 @@ import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.ReconcileTrigger;
+import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.MemberListUpdater;
 import io.processhub.engine.view.NodeTraits;
 import io.processhub.engine.view.Nodes;
@@ -256,6 +258,8 @@ final class HubParts {
 	final Recovery recovery;
 
 	final QuorumGuard quorum;
+
+	final MergeBarrier mergeBarrier;
 
 	final ShutdownStateSaver stateSaver;
 
@@ -512,8 +516,8 @@ final class HubParts {
 				this.unreadable,
 				new StartupBarrier(this.context, durability.startWithNodes(), durability.startTimeout()), this.lost,
 				this.orphanAssigner, this.instances, this::reviewStates);
-		this.reconciler = new Reconciler(this.context, this.synchronizer, this.nodes, this.events, readiness,
-				this.trigger, this.unreadable, replicator, this.mover, takeover, pins);
+		this.reconciler = new Reconciler(this.context, this.synchronizer, this.events, readiness, this.trigger,
+				this.unreadable, replicator, this.mover, takeover, pins);
 		this.replacer = new SpecReplacer(this.context, this.registry, this.synchronizer, this.busy, this.supervisor,
 				this.sharedCopies, rollback, activator, this.nodes, this.successors);
 		this.sets = new DeclaredSets(this.context, this.registry, this.synchronizer, this.nodes, this.requests,
@@ -526,8 +530,9 @@ final class HubParts {
 				this.requests, readiness, this.unreadable, pins, this.mover, settings.migrationBaseTimeout());
 		this.nodeCommands = new NodeCommands(this.context, this.nodes, this.requests, this.reports, this.mover,
 				this.diagnosis, this.busy, this.reconciler, this.trigger, settings.migrationBaseTimeout());
+		this.mergeBarrier = new MergeBarrier(this.context, this.nodes, this.requests, this.trigger, this.memberList);
 		Rejoin rejoin = new Rejoin(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
-				this.busy, this.supervisor, ports.membership());
+				this.busy, this.supervisor, ports.membership(), this.mergeBarrier);
 		this.merger = new StateMerger(this.context, this.registry, this.supervisor, this.sender, readiness, rejoin,
 				this.replicated, ports.workers());
 		this.recovery = new Recovery(this.context, this.registry, this.synchronizer, rejoin, this.nodes,
@@ -674,12 +679,16 @@ final class HubParts {
 
 		@Override
 		public boolean mayAct() {
-			return HubParts.this.reconciler.mayAct();
+			Cluster cluster = HubParts.this.nodes.cluster();
+			return isRunning() && cluster.quorum() && !cluster.undecided() && !isRecovering()
+					&& !HubParts.this.mergeBarrier.isClosed();
 		}
 
 		@Override
 		public CompletionStage<Void> whenViewCurrent(Duration timeout) {
-			return HubParts.this.recovery.whenViewCurrent(timeout);
+			long deadline = HubParts.this.context.now() + timeout.toNanos();
+			return HubParts.this.recovery.whenViewCurrent(timeout)
+				.thenCompose((recovered) -> HubParts.this.mergeBarrier.whenOpen(deadline));
 		}
 
 	}

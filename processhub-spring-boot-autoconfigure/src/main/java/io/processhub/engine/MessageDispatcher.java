@@ -79,7 +79,7 @@ final class MessageDispatcher implements MessageReceiver {
 			if (lane == Lane.CONTROL) {
 				this.hub.nodes.heard(member);
 				String local = this.hub.ports.membership().local();
-				if (!frame.kind().isLifecycleRequest()
+				if (!(frame.kind().isLifecycleRequest() || frame.kind() == MessageKind.AWAIT_RECOVERY)
 						|| !this.hub.recovery.defer(() -> executeDeferred(member, local, frame))) {
 					control(member, frame);
 				}
@@ -231,6 +231,7 @@ final class MessageDispatcher implements MessageReceiver {
 			case FAILED_REMINDERS ->
 				this.hub.requests.reply(member, frame.correlation(), this.hub.failedReminders.requested(frame.body()));
 			case STORE_METADATA -> reply(member, frame, this.hub.stored.metadataForwarder().requested(frame.body()));
+			case AWAIT_RECOVERY -> this.hub.requests.reply(member, frame.correlation(), emptyBody(null));
 			case WAITS -> this.hub.waitProbes.arrived(frame.body());
 			default -> throw new WireException("Message " + frame.kind() + " came on the wrong lane");
 		}

@@ -462,7 +462,8 @@ final class NodeSession {
 	}
 
 	private CompletionStage<Void> awaitDrained(BooleanSupplier late) {
-		boolean empty = !this.hub.mover.hasMisplaced() && this.hub.busy.isEmpty() && this.hub.merger.isIdle();
+		boolean empty = !this.hub.mergeBarrier.isResuming() && !this.hub.mover.hasMisplaced() && this.hub.busy.isEmpty()
+				&& this.hub.merger.isIdle();
 		if (isAlone() || empty || late.getAsBoolean()) {
 			return CompletableFuture.completedStage(null);
 		}

@@ -647,6 +647,22 @@ class SlotTests {
 	}
 
 	@Test
+	void authoritativeRecordReplacesTheAssignmentAndItsReplicasOnce() {
+		change(claim("a", "n1", 1));
+		change(new SlotOperation.Replicate(ReplicaId.of("a", 1), 1, "n9", 2));
+		ProcessRecord theirs = SlotFixture.record("a", "n9", 1, 50);
+		SlotCommand rejoin = SlotCommand
+			.fromBytes(new SlotCommand.Rejoin(60, "m9", List.of(theirs), Map.of(), List.of("a")).toBytes());
+		this.slot.execute(rejoin);
+		long epoch = read("a").epoch();
+		assertThat(epoch).isGreaterThan(60);
+		this.slot.execute(rejoin);
+		assertThat(this.slot.execute(new SlotCommand.ReadAll()).records()).singleElement()
+			.extracting(ProcessRecord::node, ProcessRecord::token, ProcessRecord::epoch)
+			.containsExactly("n9", theirs.token(), epoch);
+	}
+
+	@Test
 	void stateThatWaitsForTheNodeFromAnotherSideIsNotGivenUpForItsOwn() {
 		change(claim("moved", "n1", 1));
 		long epoch = read("moved").epoch();

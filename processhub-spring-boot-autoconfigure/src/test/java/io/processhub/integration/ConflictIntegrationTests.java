@@ -7,7 +7,10 @@ package io.processhub.integration;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -17,9 +20,20 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import io.processhub.ProcessHubException;
 import io.processhub.ProcessHubOperations;
+import io.processhub.ProcessSpec;
+import io.processhub.StartOptions;
+import io.processhub.cluster.MemberListRow;
+import io.processhub.cluster.MemberListStore;
+import io.processhub.engine.HubEngineStore;
 import io.processhub.integration.TestHubs.Node;
+import io.processhub.strategy.partition.StoreQuorum;
+import io.processhub.supervisor.CommitFaults;
+import io.processhub.test.InMemoryProcessStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,6 +51,10 @@ class ConflictIntegrationTests {
 	 */
 	private final TestHubs hubs = new TestHubs(4,
 			(config) -> config.setProperty("hazelcast.merge.first.run.delay.seconds", "3600"));
+
+	private final MemberListRow memberList = new MemberListRow(System::currentTimeMillis);
+
+	private final Set<String> withoutDatabase = ConcurrentHashMap.newKeySet();
 
 	@AfterEach
 	void close() {
@@ -68,10 +86,54 @@ class ConflictIntegrationTests {
 				.forEach((id) -> assertThat(second.hub().<Long>call(id, 0L).join()).as(id).isEqualTo(111)));
 	}
 
+	/**
+	 * Hazelcast merges equal sides by address, so one of the two winners joins the loser.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "1, true", "1, false", "2, true", "2, false" })
+	void winnerOfTheStoreQuorumKeepsItsChangesWhenTheSplitHeals(int half, boolean olderSideWins) {
+		this.hubs.with(new StoreQuorum()).withStores(this::store);
+		List<Node> older = IntStream.range(0, half).mapToObj((i) -> this.hubs.startNode()).toList();
+		List<Node> younger = IntStream.range(0, half).mapToObj((i) -> this.hubs.startNode()).toList();
+		List<Node> winners = olderSideWins ? older : younger;
+		List<Node> losers = olderSideWins ? younger : older;
+		ProcessHubOperations loser = losers.get(0).hub();
+		loser.start(IDS.stream().map((id) -> ProcessSpec.of(id, TestHubs.TALLY)).toList(), StartOptions.defaults())
+			.join();
+		losers.forEach((node) -> this.withoutDatabase.add(node.hub().localNode().name()));
+		TestHubs.split(older, younger);
+		Awaitility.await()
+			.atMost(TestHubs.HEALED)
+			.until(() -> loser.isPartitioned()
+					&& winners.stream().mapToInt((node) -> node.hub().localProcesses().size()).sum() == IDS.size());
+		addAll(winners.get(0).hub(), 10);
+		this.withoutDatabase.clear();
+		this.hubs.nodes().forEach(ConflictIntegrationTests::resumeSearchForOtherClusters);
+		// The first replies must have the new state already
+		List<Long> counts = Awaitility.await()
+			.pollInterval(Duration.ofMillis(10))
+			.atMost(TestHubs.HEALED)
+			.ignoreExceptionsMatching((failure) -> failure.getCause() instanceof ProcessHubException)
+			.until(() -> IDS.stream().map((id) -> loser.call(id, 0L, Long.class).join()).toList(), Objects::nonNull);
+		assertThat(counts).containsOnly(10L);
+	}
+
+	private HubEngineStore store(String node) {
+		MemberListStore lists = this.memberList.through((request) -> {
+			Runnable reply;
+			synchronized (this.memberList) {
+				reply = this.withoutDatabase.contains(node) ? request::fail : request.execute();
+			}
+			reply.run();
+		});
+		return new HubEngineStore(new InMemoryProcessStore(), Runnable::run, null, Runnable::run, CommitFaults.NONE,
+				lists);
+	}
+
 	private static void resumeSearchForOtherClusters(Node node) {
 		NodeEngineImpl engine = ((HazelcastInstanceProxy) node.instance()).getOriginal().node.getNodeEngine();
 		engine.getExecutionService().scheduleWithRepetition(() -> {
-			if (engine.getClusterService().isJoined() && engine.getClusterService().getSize() == 1) {
+			if (engine.getClusterService().isJoined() && engine.getClusterService().isMaster()) {
 				engine.getNode().getJoiner().searchForOtherClusters();
 			}
 		}, 0, 4, TimeUnit.SECONDS);

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import com.hazelcast.cluster.Member;
@@ -29,6 +31,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubEvent;
 import io.processhub.ProcessHubOperations;
@@ -49,6 +52,7 @@ import io.processhub.engine.EngineDefaults;
 import io.processhub.engine.HubEngine;
 import io.processhub.engine.HubEnginePorts;
 import io.processhub.engine.HubEngineSettings;
+import io.processhub.engine.HubEngineStore;
 import io.processhub.engine.HubEngineStrategies;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
@@ -85,6 +89,8 @@ final class TestHubs implements AutoCloseable {
 
 	static final String CART = "cart";
 
+	static final String TALLY = "tally";
+
 	static final int VIRTUAL_NODES = 128;
 
 	static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -114,6 +120,8 @@ final class TestHubs implements AutoCloseable {
 	private SynchronizationStrategy synchronization = new PubSub(Duration.ofSeconds(1));
 
 	private Function<String, HubObservations> observations = (node) -> HubObservations.NONE;
+
+	private Function<String, @Nullable HubEngineStore> stores = (node) -> null;
 
 	private volatile boolean losing;
 
@@ -177,6 +185,11 @@ final class TestHubs implements AutoCloseable {
 	 */
 	TestHubs observing(Function<String, HubObservations> observations) {
 		this.observations = observations;
+		return this;
+	}
+
+	TestHubs withStores(Function<String, @Nullable HubEngineStore> stores) {
+		this.stores = stores;
 		return this;
 	}
 
@@ -267,6 +280,17 @@ final class TestHubs implements AutoCloseable {
 	}
 
 	/**
+	 * Split the cluster into two sides of any size.
+	 */
+	static void split(List<Node> older, List<Node> younger) {
+		Set<Member> parted = younger.stream()
+			.map((node) -> node.instance().getCluster().getLocalMember())
+			.collect(Collectors.toSet());
+		younger.forEach((node) -> suspect(node.instance(), (member) -> !parted.contains(member)));
+		suspect(older.get(0).instance(), parted::contains);
+	}
+
+	/**
 	 * Wait until nodes have missed another one. They may be joined again by then: members
 	 * look for others every few seconds, so it is no use to wait for what lasts that long
 	 * at most.
@@ -347,12 +371,13 @@ final class TestHubs implements AutoCloseable {
 							new LossyBroadcast(this.ports.broadcast(), TestHubs.this::loses), this.ports.codec(),
 							this.scheduler, this.workers, this.background, Thread::new,
 							() -> ThreadLocalRandom.current().nextLong(), LoadSource.IDLE, HubMonitor.NONE,
-							TestHubs.this.observations.apply(name), Propagation.NONE, this.continuations, null,
-							MemoryBudget.ofHeap()),
+							TestHubs.this.observations.apply(name), Propagation.NONE, this.continuations,
+							TestHubs.this.stores.apply(name), MemoryBudget.ofHeap()),
 					Map.of(COUNTER, type(COUNTER, CountingProcess.class, CountingProcess::new), HOSTILE,
 							type(HOSTILE, HostileProcess.class, HostileProcess::new), TRACED,
 							type(TRACED, TracedProcess.class, TracedProcess::new), CART,
-							type(CART, CartProcess.class, CartProcess::new)));
+							type(CART, CartProcess.class, CartProcess::new), TALLY,
+							type(TALLY, TallyProcess.class, TallyProcess::new)));
 			this.template = new ProcessHubTemplate(this.engine);
 		}
 

@@ -48,6 +48,12 @@ class StoreQuorumSimulationTests {
 	}
 
 	@Test
+	void invariantsHoldWithPeriodicBackups() {
+		StoreQuorumPlan plan = new StoreQuorumPlan(Durability.AUTO, 2);
+		SimulationCheck.assertInvariants(plan.toString(), plan, SEEDS);
+	}
+
+	@Test
 	void acknowledgedChangesSurviveWhileNodesComeAndGo() {
 		QuorumSimulationTests.assertStrictly("CLUSTER, a changing number of nodes, StoreQuorum", new ChurnPlan(),
 				SEEDS);

@@ -296,6 +296,10 @@ public final class Recovery {
 	private void resume(boolean startedOver, String as) {
 		List<Runnable> tasks;
 		synchronized (this) {
+			if (!this.member.equals(this.membership.local())) {
+				// membersChanged() is about to start the recovery from a merge
+				return;
+			}
 			if (!this.member.equals(as) || (this.merged && !startedOver)) {
 				this.rejoining.trigger();
 				return;

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,8 @@ public final class Rejoin {
 
 	private final Membership membership;
 
+	private final MergeBarrier barrier;
+
 	/**
 	 * The records that this node knew before the partition healed and that are missing
 	 * from the directory of the side that it has joined.
@@ -72,7 +75,7 @@ public final class Rejoin {
 	private volatile Set<String> nodesAtMerge = Set.of();
 
 	public Rejoin(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Membership membership) {
+			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Membership membership, MergeBarrier barrier) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -81,6 +84,7 @@ public final class Rejoin {
 		this.busy = busy;
 		this.supervisor = supervisor;
 		this.membership = membership;
+		this.barrier = barrier;
 	}
 
 	/**
@@ -93,22 +97,44 @@ public final class Rejoin {
 	 */
 	CompletionStage<Void> reloadAfterMerge() {
 		String member = this.membership.local();
+		return this.barrier.isAuthoritative().thenCompose((authoritative) -> reload(member, authoritative));
+	}
+
+	private CompletionStage<Void> reload(String member, boolean authoritative) {
 		this.missingRecords.clear();
 		return this.directory.readAllUnchecked().thenCompose((replies) -> {
 			Map<Integer, List<ProcessRecord>> rejoining = new HashMap<>();
 			Map<Integer, Map<String, Long>> removed = new HashMap<>();
+			// After a first reload, the registry may have outdated records of the other
+			// side
+			boolean ownRecords = !this.directory.isCurrent(this.directory.generation());
+			Set<String> replacing = (authoritative && ownRecords) ? protectedProcesses() : Set.of();
 			replies.forEach((slot, reply) -> {
 				Map<String, Long> tombstones = this.registry.removed(slot);
 				removed.put(slot, tombstones);
-				rejoining.put(slot, running(slot, present(reply, tombstones)));
+				rejoining.put(slot, running(slot, present(reply, tombstones), replacing));
 			});
-			return this.directory.rejoin(rejoining, removed, member).thenAccept((rejoined) -> {
+			return this.directory.rejoin(rejoining, removed, replacing, member).thenAccept((rejoined) -> {
 				rejoining.values().forEach((records) -> this.synchronizer.addTombstones(records, rejoined));
 				replies.forEach((slot, reply) -> replace(slot, reply, rejoined, removed.getOrDefault(slot, Map.of())));
 				this.nodesAtMerge = Set.copyOf(this.nodes.cluster().nodesById().keySet());
 				this.directory.markLoaded(member);
 			}).thenCompose((replaced) -> addEarlierTombstones(replies.keySet()));
 		});
+	}
+
+	/**
+	 * Return the ids of the processes whose newest state is only on this node. Their
+	 * instances may be stopped, because the nodes of a side lose sight of each other
+	 * during a merge.
+	 */
+	private Set<String> protectedProcesses() {
+		return this.registry.onNode(this.context.node().id())
+			.stream()
+			.filter((record) -> record.replicaNumber() == 0
+					&& MergeBarrier.protects(this.context.types().get(record.spec().type())))
+			.map(ProcessRecord::id)
+			.collect(Collectors.toSet());
 	}
 
 	/**
@@ -210,8 +236,9 @@ public final class Rejoin {
 	 * that it runs. A record must be written if the slot lacks it, or assigns the process
 	 * to this node under a different epoch.
 	 * @param records the records that the slot currently has
+	 * @param replacing the ids of the records that also replace any other assignment
 	 */
-	private List<ProcessRecord> running(int slot, List<ProcessRecord> records) {
+	private List<ProcessRecord> running(int slot, List<ProcessRecord> records, Set<String> replacing) {
 		String local = this.context.node().id();
 		Map<String, ProcessRecord> there = new HashMap<>();
 		records.forEach((record) -> there.put(record.id(), record));
@@ -220,7 +247,11 @@ public final class Rejoin {
 			ProcessRecord record = known.record();
 			ProcessRecord current = there.get(known.id());
 			Assignment assignment = this.supervisor.assignment(ReplicaId.process(known.id()));
-			if (record != null && InstanceCheck.of(assignment, record, local) == InstanceCheck.CURRENT
+			if (record != null && replacing.contains(known.id())
+					&& (current == null || current.token() != record.token())) {
+				here.add(record);
+			}
+			else if (record != null && InstanceCheck.of(assignment, record, local) == InstanceCheck.CURRENT
 					&& (current == null || (current.node().equals(local) && current.epoch() != record.epoch()))) {
 				here.add(record);
 			}

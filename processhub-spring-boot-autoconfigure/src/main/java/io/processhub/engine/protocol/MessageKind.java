@@ -233,7 +233,13 @@ public enum MessageKind {
 	 * Requests that the receiver write updated metadata to the store; the reply has the
 	 * reason if the write failed.
 	 */
-	STORE_METADATA;
+	STORE_METADATA,
+
+	/**
+	 * Requests a reply once the receiver has recovered from a merge or a JVM pause. Sent
+	 * only if all nodes have {@code store-quorum}.
+	 */
+	AWAIT_RECOVERY;
 
 	private static final MessageKind[] KINDS = values();
 

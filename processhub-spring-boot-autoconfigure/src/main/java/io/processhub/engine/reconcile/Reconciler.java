@@ -25,7 +25,6 @@ import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
-import io.processhub.engine.view.Nodes;
 
 /**
  * Reconciles the processes on this node with the directory and the strategies, in
@@ -48,8 +47,6 @@ public final class Reconciler {
 	private final HubContext context;
 
 	private final Synchronizer synchronizer;
-
-	private final Nodes nodes;
 
 	private final HookEvents events;
 
@@ -81,13 +78,12 @@ public final class Reconciler {
 
 	private volatile boolean running;
 
-	public Reconciler(HubContext context, Synchronizer synchronizer, Nodes nodes, HookEvents events,
-			NodeReadiness readiness, ReconcileTrigger trigger, UnreadableStates unreadable, Replicator replicator,
-			Mover mover, Takeover takeover, Pins pins) {
+	public Reconciler(HubContext context, Synchronizer synchronizer, HookEvents events, NodeReadiness readiness,
+			ReconcileTrigger trigger, UnreadableStates unreadable, Replicator replicator, Mover mover,
+			Takeover takeover, Pins pins) {
 		this.pins = pins;
 		this.context = context;
 		this.synchronizer = synchronizer;
-		this.nodes = nodes;
 		this.events = events;
 		this.readiness = readiness;
 		this.trigger = trigger;
@@ -139,10 +135,10 @@ public final class Reconciler {
 
 	/**
 	 * Run further reconciliation rounds until the rebalance is complete or
-	 * {@link #mayAct()} returns {@code false}.
+	 * {@link NodeReadiness#mayAct()} returns {@code false}.
 	 */
 	private CompletableFuture<Void> whenRebalanced() {
-		if ((this.rebalancingRounds.get() == 0 && !this.rebalancing.get()) || !mayAct()) {
+		if ((this.rebalancingRounds.get() == 0 && !this.rebalancing.get()) || !this.readiness.mayAct()) {
 			return CompletableFuture.completedFuture(null);
 		}
 		return this.context.after(SHORT_DELAY, this.trigger::reconcileNow).thenCompose((ended) -> whenRebalanced());
@@ -190,12 +186,12 @@ public final class Reconciler {
 	 * @return completes when the round has ended
 	 */
 	public CompletionStage<Void> reconcile() {
-		boolean all = this.rebalancing.getAndSet(false);
 		this.pins.removeStale();
 		HookEvents.Redistribution redistribution = this.events.pending();
-		if (!mayAct()) {
+		if (!this.readiness.mayAct()) {
 			return CompletableFuture.completedStage(null);
 		}
+		boolean all = this.rebalancing.getAndSet(false);
 		return TimeLimit
 			.withDirectoryTimeout(this.context, "processes to be taken over", this.takeover.takeOverFromDeparted())
 			.thenCompose((taken) -> moveMisplaced(all))
@@ -234,14 +230,6 @@ public final class Reconciler {
 		});
 		return progress.yielded()
 			.thenCompose((yielded) -> this.mover.isMoving() ? CompletableFuture.completedStage(null) : ended);
-	}
-
-	/**
-	 * Return whether the hub is running, has a quorum, and has a current view.
-	 */
-	public boolean mayAct() {
-		Cluster cluster = this.nodes.cluster();
-		return this.running && cluster.quorum() && !cluster.undecided() && !this.readiness.isRecovering();
 	}
 
 }

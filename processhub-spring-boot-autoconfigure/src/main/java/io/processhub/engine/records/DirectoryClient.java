@@ -119,7 +119,7 @@ public final class DirectoryClient {
 	 * @return the replies by process id
 	 */
 	public CompletionStage<Map<String, RecordReply>> rejoin(Collection<ProcessRecord> records, String member) {
-		return rejoin(group(records, ProcessRecord::id), Map.of(), member);
+		return rejoin(group(records, ProcessRecord::id), Map.of(), Set.of(), member);
 	}
 
 	/**
@@ -128,14 +128,17 @@ public final class DirectoryClient {
 	 * the removals that this node knows of.
 	 * @param bySlot the processes, for every slot
 	 * @param removed the removed incarnations, by slot and process id
+	 * @param authoritative the ids of the records that replace those of the directory
 	 * @param member the current member id of this node
 	 * @return the replies by process id
 	 */
 	public CompletionStage<Map<String, RecordReply>> rejoin(Map<Integer, List<ProcessRecord>> bySlot,
-			Map<Integer, Map<String, Long>> removed, String member) {
+			Map<Integer, Map<String, Long>> removed, Set<String> authoritative, String member) {
 		Map<Integer, SlotCommand> commands = new HashMap<>();
-		bySlot.forEach((slot, records) -> commands.put(slot, new SlotCommand.Rejoin(this.registry.revision(slot),
-				member, records, removed.getOrDefault(slot, Map.of()))));
+		bySlot.forEach((slot, records) -> commands.put(slot,
+				new SlotCommand.Rejoin(this.registry.revision(slot), member, records,
+						removed.getOrDefault(slot, Map.of()),
+						records.stream().map(ProcessRecord::id).filter(authoritative::contains).toList())));
 		return this.directory.execute(commands).thenApply((replies) -> {
 			Map<String, RecordReply> repliesById = new HashMap<>();
 			bySlot.forEach((slot, records) -> putAll(repliesById, records.stream().map(ProcessRecord::id).toList(),

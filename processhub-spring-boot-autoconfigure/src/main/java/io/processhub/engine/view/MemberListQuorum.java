@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -32,11 +33,19 @@ public final class MemberListQuorum {
 	 */
 	static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
 
+	/**
+	 * How long the members of a side may take to join another side, which they do one by
+	 * one.
+	 */
+	static final Duration MERGE_TIME = Duration.ofSeconds(5);
+
 	private static final Duration MIN_EXPIRY = Duration.ofSeconds(10);
 
 	private final HubNode local;
 
 	private final HubScheduler clock;
+
+	private final Membership membership;
 
 	private final boolean enabled;
 
@@ -45,6 +54,12 @@ public final class MemberListQuorum {
 	private final Set<String> left = new HashSet<>();
 
 	private MemberList list = MemberList.NONE;
+
+	private MemberList listBeforeMerge = MemberList.NONE;
+
+	private String member;
+
+	private long mergedAt;
 
 	private Set<String> reachable;
 
@@ -81,6 +96,8 @@ public final class MemberListQuorum {
 	MemberListQuorum(HubContext context, Membership membership, boolean enabled) {
 		this.local = context.node();
 		this.clock = context.scheduler().housekeeping();
+		this.membership = membership;
+		this.member = membership.local();
 		this.enabled = enabled;
 		this.expiry = Collections.max(List.of(MIN_EXPIRY, membership.heartbeatTimeout()));
 		this.reachable = Set.of(this.local.id());
@@ -111,6 +128,7 @@ public final class MemberListQuorum {
 	 * quorum strategy
 	 */
 	synchronized Cluster apply(Cluster before, Cluster cluster, List<HubNode> silent, boolean othersHaveQuorum) {
+		detectMerge();
 		this.reachable = cluster.view()
 			.nodes()
 			.stream()
@@ -176,6 +194,7 @@ public final class MemberListQuorum {
 	}
 
 	synchronized void learn(MemberList stored) {
+		detectMerge();
 		if (stored.version() >= this.list.version()) {
 			this.list = stored;
 		}
@@ -190,6 +209,36 @@ public final class MemberListQuorum {
 		this.list.inSync().forEach((node) -> relevant.add(node.id()));
 		this.left.retainAll(relevant);
 		publish();
+	}
+
+	private void detectMerge() {
+		String current = this.membership.local();
+		if (!current.equals(this.member)) {
+			this.member = current;
+			this.listBeforeMerge = this.list;
+			this.mergedAt = this.clock.nanoTime();
+		}
+	}
+
+	/**
+	 * Return the ids of the members at the time when this node last joined another side
+	 * of a network partition.
+	 * @return the ids, or none unless this node has been a member ever since
+	 */
+	synchronized Set<String> membersBeforeMerge() {
+		detectMerge();
+		Map<HubNode, Long> before = this.listBeforeMerge.members();
+		Long since = before.get(this.local);
+		return (!this.adopting && since != null && since.equals(this.list.members().get(this.local)))
+				? before.keySet().stream().map(HubNode::id).collect(Collectors.toSet()) : Set.of();
+	}
+
+	/**
+	 * Return whether this node has just joined another side as a member, so that other
+	 * members may still follow.
+	 */
+	synchronized boolean isMerging() {
+		return !membersBeforeMerge().isEmpty() && this.clock.nanoTime() - this.mergedAt < MERGE_TIME.toNanos();
 	}
 
 	/**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -157,6 +158,29 @@ public final class MemberListUpdater {
 						"The member list in the database could not be changed in time. Repeat the reset");
 			}
 			return this.nodes.resetQuorum().thenApply((announced) -> null);
+		});
+	}
+
+	/**
+	 * Determine whether this node has just joined nodes that its side had excluded. The
+	 * roll call reveals if those nodes have a newer list, which has excluded this node.
+	 */
+	public CompletionStage<Boolean> hasWonPartition() {
+		return hasWonPartition(this.context.now() + MemberListQuorum.MERGE_TIME.toNanos());
+	}
+
+	private CompletionStage<Boolean> hasWonPartition(long deadline) {
+		return rollCall().thenCompose((replies) -> {
+			Set<String> side = this.quorum.membersBeforeMerge();
+			if (side.isEmpty()) {
+				return CompletableFuture.completedStage(false);
+			}
+			Cluster cluster = this.nodes.cluster();
+			boolean allReplied = cluster.complete() && !replies.isEmpty() && replies.size() >= cluster.others().size();
+			return (allReplied || this.context.now() - deadline >= 0)
+					? CompletableFuture
+						.completedStage(replies.stream().anyMatch((reply) -> !side.contains(reply.node().id())))
+					: this.context.after(RETRY_DELAY, () -> hasWonPartition(deadline));
 		});
 	}
 
@@ -356,8 +380,9 @@ public final class MemberListUpdater {
 		if (own.adopting()) {
 			return !mayAdopt() || !cluster.quorum() || !cluster.complete();
 		}
-		return !own.hasAllMembers() && !cluster.complete()
+		boolean unannounced = !cluster.complete()
 				&& (own.synchronizedAt() == 0 || this.quorum.incompleteFor().compareTo(ROLL_CALL_TIMEOUT) < 0);
+		return !own.hasAllMembers() && (unannounced || this.quorum.isMerging());
 	}
 
 	private CompletionStage<Void> replace(long expected, MemberList next) {

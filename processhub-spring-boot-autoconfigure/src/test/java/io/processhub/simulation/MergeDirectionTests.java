@@ -1,0 +1,129 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.simulation;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import io.processhub.ProcessSpec;
+import io.processhub.StartOptions;
+import io.processhub.annotation.Durability;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that the side with the {@code store-quorum} keeps its state in memory, even if
+ * that side joins the other one when the partition heals.
+ */
+@Tag("integration")
+@Tag("simulation")
+class MergeDirectionTests {
+
+	private static final List<String> IDS = IntStream.range(0, 12).mapToObj((i) -> "p" + i).toList();
+
+	@BeforeAll
+	static void keepQuiet() {
+		SimulationTests.keepQuiet();
+	}
+
+	@AfterAll
+	static void speakAgain() {
+		SimulationTests.speakAgain();
+	}
+
+	@ParameterizedTest(name = "{0}, {1} nodes")
+	@CsvSource({ "AUTO, 2", "NONE, 2", "AUTO, 4", "AUTO, 6" })
+	void changesSinceTheFailoverSurviveTheMerge(Durability durability, int nodes) {
+		Set<Boolean> winnerJoined = Seeds.of(8)
+			.mapToObj((seed) -> new Scenario(seed, durability, nodes).run())
+			.collect(Collectors.toSet());
+		assertThat(winnerJoined).containsExactlyInAnyOrder(true, false);
+	}
+
+	private static final class Scenario {
+
+		private final long seed;
+
+		private final SimulatedCluster cluster;
+
+		private final Map<String, List<CompletableFuture<Long>>> counts = new TreeMap<>();
+
+		Scenario(long seed, Durability durability, int nodes) {
+			this.seed = seed;
+			this.cluster = new SimulatedCluster(new SimulatedWorld(seed), new StoreQuorumPlan(durability, nodes));
+			for (int i = 1; i <= nodes; i++) {
+				this.cluster.join("n" + i);
+				advance(3000);
+			}
+		}
+
+		/**
+		 * Split the cluster in half, and keep counting until the partition has healed.
+		 * @return whether the winning side joined the other one
+		 */
+		boolean run() {
+			List<SimulatedMember> members = this.cluster.members();
+			members.get(0)
+				.hub()
+				.start(IDS.stream().map((id) -> ProcessSpec.of(id, SimulationPlan.TYPE)).toList(),
+						StartOptions.defaults());
+			advance(2000);
+			int half = members.size() / 2;
+			int from = (this.seed % 2 == 0) ? 0 : half;
+			this.cluster.split(members.subList(from, from + half), Duration.ofSeconds(20));
+			advance(18_000);
+			SimulatedMember winner = members.stream()
+				.filter((each) -> !each.hub().isPartitioned())
+				.findFirst()
+				.orElseThrow();
+			if (half > 1) {
+				// The directory of the other side must not undo migrations either
+				winner.hub().drain(winner.name());
+			}
+			String memberId = winner.local();
+			for (int i = 0; i < 500; i++) {
+				count(members.get(i % members.size()));
+				advance(20);
+			}
+			advance(10_000);
+			members.forEach(this::count);
+			advance(2000);
+			this.counts.forEach((id, replies) -> {
+				assertThat(replies.subList(500, replies.size()))
+					.allSatisfy((reply) -> assertThat(reply).as("seed %d", this.seed).isCompleted());
+				assertThat(replies.stream()
+					.filter((reply) -> reply.isDone() && !reply.isCompletedExceptionally())
+					.map(CompletableFuture::join)).as("counts of %s with seed %d", id, this.seed)
+					.doesNotHaveDuplicates();
+			});
+			return !winner.local().equals(memberId);
+		}
+
+		private void count(SimulatedMember caller) {
+			IDS.forEach((id) -> this.counts.computeIfAbsent(id, (key) -> new ArrayList<>())
+				.add(caller.hub().call(id, 0L, Long.class)));
+		}
+
+		private void advance(long millis) {
+			this.cluster.world().run(Duration.ofMillis(millis));
+		}
+
+	}
+
+}
