@@ -306,6 +306,16 @@ final class Ledger {
 	}
 
 	/**
+	 * Expect the states of the side that has won the member list, although that side
+	 * joins the other one.
+	 */
+	void winnerJoins(SimulatedSide winner, SimulatedSide loser) {
+		if (!this.plan.isSavedFirst()) {
+			this.continuity.replace(loser, winner);
+		}
+	}
+
+	/**
 	 * Record that a side has merged into another one, or has lost all its members.
 	 */
 	void dissolved(SimulatedSide side) {

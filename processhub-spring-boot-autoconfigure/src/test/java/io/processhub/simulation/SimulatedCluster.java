@@ -662,6 +662,9 @@ final class SimulatedCluster {
 		this.outdated.accept(greater.begunAnew());
 		this.lastDivision = this.world.millis();
 		smaller.members().forEach(SimulatedMember::separated);
+		if (this.memberList.hasOnly(smaller)) {
+			this.ledger.winnerJoins(smaller, greater);
+		}
 		this.ledger.dissolved(smaller);
 		List<Runnable> arrivals = new ArrayList<>();
 		for (int slot = 0; slot < Slots.COUNT; slot++) {

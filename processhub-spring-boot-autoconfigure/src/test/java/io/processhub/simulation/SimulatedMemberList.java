@@ -160,6 +160,13 @@ class SimulatedMemberList extends MemberListRow {
 		recordOnlyCopy();
 	}
 
+	/**
+	 * Return whether all listed members are on one side.
+	 */
+	boolean hasOnly(SimulatedSide side) {
+		return !memberIds().isEmpty() && find(memberIds()).allMatch(side.members()::contains);
+	}
+
 	private void recordOnlyCopy() {
 		List<SimulatedMember> inSync = find(inSyncIds()).filter((member) -> member.isAlive() && !member.isLeaving())
 			.toList();

@@ -151,6 +151,10 @@ final class StateContinuity {
 		});
 	}
 
+	void replace(SimulatedSide side, SimulatedSide source) {
+		on(side).putAll(on(source));
+	}
+
 	void dissolved(SimulatedSide side) {
 		this.sides.remove(side);
 	}
