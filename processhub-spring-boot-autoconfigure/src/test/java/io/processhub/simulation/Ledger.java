@@ -310,9 +310,7 @@ final class Ledger {
 	 * joins the other one.
 	 */
 	void winnerJoins(SimulatedSide winner, SimulatedSide loser) {
-		if (!this.plan.isSavedFirst()) {
-			this.continuity.replace(loser, winner);
-		}
+		this.continuity.replace(loser, winner);
 	}
 
 	/**

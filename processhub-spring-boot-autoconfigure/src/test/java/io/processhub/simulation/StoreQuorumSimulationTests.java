@@ -65,6 +65,13 @@ class StoreQuorumSimulationTests {
 		assertThat(SimulationRun.of(plan.course(1798695601), plan).failure()).isNull();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "AUTO, 1798710725", "CLUSTER, 1798711897" })
+	void stateOfTheWinnerSurvivesAMergeIntoAPausedNode(Durability durability, long seed) {
+		SimulationPlan plan = new StoreQuorumPlan(durability, 2);
+		assertThat(SimulationRun.of(plan.course(seed), plan).failure()).isNull();
+	}
+
 	@Test
 	void callIsAppliedOnceIfItsHandlerOvertakesTheCaller() {
 		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 3) {
