@@ -29,6 +29,7 @@ import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.cluster.MemberListRow;
 import io.processhub.cluster.MemberListStore;
+import io.processhub.core.ProcessHubTemplate;
 import io.processhub.engine.HubEngineStore;
 import io.processhub.integration.TestHubs.Node;
 import io.processhub.strategy.partition.StoreQuorum;
@@ -77,9 +78,7 @@ class ConflictIntegrationTests {
 		addAll(first.hub(), 10);
 		addAll(third.hub(), 100);
 		resumeSearchForOtherClusters(third);
-		Awaitility.await()
-			.atMost(TestHubs.HEALED)
-			.until(() -> this.hubs.nodes().stream().allMatch((node) -> node.hub().nodes().size() == 3));
+		awaitMerges();
 		Awaitility.await()
 			.atMost(TestHubs.HEALED)
 			.untilAsserted(() -> IDS
@@ -102,11 +101,13 @@ class ConflictIntegrationTests {
 			.join();
 		losers.forEach((node) -> this.withoutDatabase.add(node.hub().localNode().name()));
 		TestHubs.split(older, younger);
-		Awaitility.await()
+		// On a busy machine, Hazelcast can split the winning side further
+		List<ProcessHubTemplate> withQuorum = Awaitility.await()
 			.atMost(TestHubs.HEALED)
-			.until(() -> loser.isPartitioned()
-					&& winners.stream().mapToInt((node) -> node.hub().localProcesses().size()).sum() == IDS.size());
-		addAll(winners.get(0).hub(), 10);
+			.until(() -> winners.stream().map(Node::hub).filter((hub) -> !hub.isPartitioned()).toList(),
+					(side) -> loser.isPartitioned()
+							&& side.stream().mapToInt((hub) -> hub.localProcesses().size()).sum() == IDS.size());
+		addAll(withQuorum.get(0), 10);
 		this.withoutDatabase.clear();
 		this.hubs.nodes().forEach(ConflictIntegrationTests::resumeSearchForOtherClusters);
 		// The first replies must have the new state already
@@ -115,7 +116,23 @@ class ConflictIntegrationTests {
 			.atMost(TestHubs.HEALED)
 			.ignoreExceptionsMatching((failure) -> failure.getCause() instanceof ProcessHubException)
 			.until(() -> IDS.stream().map((id) -> loser.call(id, 0L, Long.class).join()).toList(), Objects::nonNull);
+		awaitMerges();
 		assertThat(counts).containsOnly(10L);
+	}
+
+	/**
+	 * Hazelcast can hang in a merge if the other members are terminated during that
+	 * merge.
+	 */
+	private void awaitMerges() {
+		List<Node> nodes = this.hubs.nodes();
+		Awaitility.await()
+			.atMost(TestHubs.HEALED)
+			.until(() -> nodes.stream().allMatch((node) -> node.hub().nodes().size() == nodes.size()));
+		nodes.forEach((node) -> ((HazelcastInstanceProxy) node.instance()).getOriginal()
+			.getLifecycleService()
+			.runUnderLifecycleLock(() -> {
+			}));
 	}
 
 	private HubEngineStore store(String node) {

@@ -286,7 +286,10 @@ final class TestHubs implements AutoCloseable {
 		Set<Member> parted = younger.stream()
 			.map((node) -> node.instance().getCluster().getLocalMember())
 			.collect(Collectors.toSet());
-		younger.forEach((node) -> suspect(node.instance(), (member) -> !parted.contains(member)));
+		// The new master must be the last, because the others reject its claim until then
+		for (int i = younger.size() - 1; i >= 0; i--) {
+			suspect(younger.get(i).instance(), (member) -> !parted.contains(member));
+		}
 		suspect(older.get(0).instance(), parted::contains);
 	}
 
