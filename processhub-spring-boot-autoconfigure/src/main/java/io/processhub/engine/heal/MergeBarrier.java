@@ -34,6 +34,8 @@ public final class MergeBarrier {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+	private static final Duration ANNOUNCEMENT_TIMEOUT = Duration.ofSeconds(2);
+
 	private final HubContext context;
 
 	private final Nodes nodes;
@@ -115,14 +117,21 @@ public final class MergeBarrier {
 			Object round = new Object();
 			this.round = round;
 			this.context.background()
-				.execute(() -> awaitRecoveries(cluster).whenComplete((recovered, failure) -> open(round)));
+				.execute(() -> awaitRecoveries().whenComplete((recovered, failure) -> open(round)));
 		}
 	}
 
 	/**
 	 * Wait until each other node has recovered, left or timed out.
 	 */
-	private CompletableFuture<Void> awaitRecoveries(Cluster cluster) {
+	private CompletionStage<Void> awaitRecoveries() {
+		return TimeLimit
+			.await(this.context, () -> this.nodes.cluster().complete(),
+					this.context.now() + ANNOUNCEMENT_TIMEOUT.toNanos())
+			.thenCompose((announced) -> askOthers(this.nodes.cluster()));
+	}
+
+	private CompletableFuture<Void> askOthers(Cluster cluster) {
 		return CompletableFuture.allOf(cluster.others()
 			.stream()
 			.map((node) -> cluster.member(node.id()))

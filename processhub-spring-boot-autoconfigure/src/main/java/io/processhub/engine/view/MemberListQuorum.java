@@ -61,6 +61,10 @@ public final class MemberListQuorum {
 
 	private long mergedAt;
 
+	private @Nullable Long renewedAt;
+
+	private @Nullable Long renewedBeforeMerge;
+
 	private Set<String> reachable;
 
 	private long synchronizedAt;
@@ -211,11 +215,21 @@ public final class MemberListQuorum {
 		publish();
 	}
 
+	/**
+	 * Record that this node has renewed the heartbeat of its list.
+	 * @param sent when the request was sent, on the monotonic clock
+	 */
+	synchronized void renewed(long sent) {
+		detectMerge();
+		this.renewedAt = sent;
+	}
+
 	private void detectMerge() {
 		String current = this.membership.local();
 		if (!current.equals(this.member)) {
 			this.member = current;
 			this.listBeforeMerge = this.list;
+			this.renewedBeforeMerge = this.renewedAt;
 			this.mergedAt = this.clock.nanoTime();
 		}
 	}
@@ -223,13 +237,17 @@ public final class MemberListQuorum {
 	/**
 	 * Return the ids of the members at the time when this node last joined another side
 	 * of a network partition.
-	 * @return the ids, or none unless this node has been a member ever since
+	 * @return the ids, or none unless this node has been a member ever since, or until
+	 * moments ago. The other members can remove the first node that leaves them for the
+	 * merge
 	 */
 	synchronized Set<String> membersBeforeMerge() {
 		detectMerge();
 		Map<HubNode, Long> before = this.listBeforeMerge.members();
 		Long since = before.get(this.local);
-		return (!this.adopting && since != null && since.equals(this.list.members().get(this.local)))
+		boolean recent = this.renewedBeforeMerge != null
+				&& this.clock.nanoTime() - this.renewedBeforeMerge < MIN_EXPIRY.toNanos();
+		return (!this.adopting && since != null && (recent || since.equals(this.list.members().get(this.local))))
 				? before.keySet().stream().map(HubNode::id).collect(Collectors.toSet()) : Set.of();
 	}
 

@@ -252,8 +252,10 @@ public final class MemberListUpdater {
 
 	private CompletionStage<Boolean> heartbeat(MemberList list) {
 		int pauses = this.quorum.countPauses();
+		long sent = this.context.scheduler().housekeeping().nanoTime();
 		return observe(this.store.heartbeat(this.context.hubId(), list.version())).handle((unchanged, failure) -> {
 			if (failure == null && unchanged) {
+				this.quorum.renewed(sent);
 				this.quorum.confirm(pauses);
 			}
 			return failure == null && unchanged;
