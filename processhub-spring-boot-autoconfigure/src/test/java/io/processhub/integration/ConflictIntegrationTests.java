@@ -99,6 +99,10 @@ class ConflictIntegrationTests {
 		ProcessHubOperations loser = losers.get(0).hub();
 		loser.start(IDS.stream().map((id) -> ProcessSpec.of(id, TestHubs.TALLY)).toList(), StartOptions.defaults())
 			.join();
+		// A side can lose both copies of a slot, and then relies on its registries
+		Awaitility.await()
+			.atMost(TestHubs.PATIENCE)
+			.until(() -> winners.stream().allMatch((node) -> node.hub().processes().size() == IDS.size()));
 		losers.forEach((node) -> this.withoutDatabase.add(node.hub().localNode().name()));
 		TestHubs.split(older, younger);
 		// On a busy machine, Hazelcast can split the winning side further

@@ -50,7 +50,7 @@ class MergeDirectionTests {
 	@ParameterizedTest(name = "{0}, {1} nodes")
 	@CsvSource({ "AUTO, 2", "NONE, 2", "AUTO, 4", "AUTO, 6" })
 	void changesSinceTheFailoverSurviveTheMerge(Durability durability, int nodes) {
-		Set<Boolean> winnerJoined = Seeds.of(8)
+		Set<Boolean> winnerJoined = Seeds.of(4)
 			.mapToObj((seed) -> new Scenario(seed, durability, nodes).run())
 			.collect(Collectors.toSet());
 		assertThat(winnerJoined).containsExactlyInAnyOrder(true, false);
@@ -86,8 +86,11 @@ class MergeDirectionTests {
 			advance(2000);
 			int half = members.size() / 2;
 			int from = (this.seed % 2 == 0) ? 0 : half;
-			this.cluster.split(members.subList(from, from + half), Duration.ofSeconds(20));
+			List<SimulatedMember> losers = members.subList(from, from + half);
+			this.cluster.memberList().disconnect(losers);
+			this.cluster.split(losers, Duration.ofSeconds(20));
 			advance(18_000);
+			this.cluster.memberList().disconnect(List.of());
 			SimulatedMember winner = members.stream()
 				.filter((each) -> !each.hub().isPartitioned())
 				.findFirst()

@@ -125,6 +125,13 @@ class SimulatedMemberList extends MemberListRow {
 	}
 
 	/**
+	 * Make the database unavailable to exactly the given members.
+	 */
+	void disconnect(List<SimulatedMember> members) {
+		this.disconnected = members::contains;
+	}
+
+	/**
 	 * Make the database unavailable now and then, until the given time.
 	 */
 	void failUntil(long end) {
