@@ -20,7 +20,8 @@ public interface ConflictAware<S> extends HandoverAware<S> {
 	 * Invoked once for each duplicate, between two messages, on a handler thread. This
 	 * happens some time after the partition has healed, so further messages may have been
 	 * handled in the meantime. If the node of this instance is lost during the merge, the
-	 * method is invoked again on the next instance.
+	 * method is invoked again on the next instance, unless the merged state has been
+	 * saved.
 	 * <p>
 	 * If the method throws an exception, this instance continues unless
 	 * {@link io.processhub.annotation.HubProcess#onError()} specifies otherwise. The

@@ -10,8 +10,11 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
 
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
@@ -24,7 +27,10 @@ import io.processhub.wire.WireWriter;
  * When the table is full, the oldest calls are evicted. The calls of one node have
  * increasing ids, and the table remembers the highest evicted id of each calling node. If
  * a retried call is not in the table and its id is not above that one, it is unknown
- * whether the call was handled. This class is not thread-safe.
+ * whether the call was handled.
+ * <p>
+ * The table also has the ids of the most recent merges of a duplicate instance's state,
+ * which calls never evict. This class is not thread-safe.
  */
 public final class CallDeduplicationTable {
 
@@ -38,6 +44,8 @@ public final class CallDeduplicationTable {
 	 * id that it has evicted.
 	 */
 	private static final int MAX_CALLERS = 64;
+
+	private static final int MAX_MERGES = 16;
 
 	private static final int CALLER_SHIFT = 40;
 
@@ -64,6 +72,27 @@ public final class CallDeduplicationTable {
 	private final Map<Long, Long> highestEvictedIds = new LinkedHashMap<>();
 
 	private boolean projected;
+
+	/**
+	 * The ids of the merges, oldest first. Unlike call ids, they are negative, and are
+	 * serialized among the evicted ids in the same way as {@link #PROJECTED}.
+	 */
+	private List<Long> merges = List.of();
+
+	public boolean hasMerges() {
+		return !this.merges.isEmpty();
+	}
+
+	public boolean containsMerge(long id) {
+		return this.merges.contains(id);
+	}
+
+	public void addMerge(long id) {
+		Assert.isTrue(id < 0, "The id of a merge must be negative");
+		this.merges = Stream.concat(this.merges.stream(), Stream.of(id))
+			.skip((this.merges.size() < MAX_MERGES) ? 0 : 1)
+			.toList();
+	}
 
 	/**
 	 * Return whether a handled message has ever updated the projection of the process.
@@ -161,13 +190,16 @@ public final class CallDeduplicationTable {
 	}
 
 	/**
-	 * Forget that a call was handled, because its changes to the state have been lost. A
-	 * retry of the call then runs the handler again.
+	 * Forget that a call or a merge was handled, because its changes to the state have
+	 * been lost. A retry of the call then runs the handler again.
 	 */
 	public void remove(long id) {
 		int index = indexOf(id);
 		if (index >= 0) {
 			removeRange(index, index + 1);
+		}
+		if (id < 0) {
+			this.merges = this.merges.stream().filter((merge) -> merge != id).toList();
 		}
 	}
 
@@ -175,7 +207,7 @@ public final class CallDeduplicationTable {
 	 * Return the serialized table, or {@code null} if the table is empty.
 	 */
 	byte @Nullable [] toBytes() {
-		if (this.size == 0 && this.highestEvictedIds.isEmpty() && !this.projected) {
+		if (this.size == 0 && this.highestEvictedIds.isEmpty() && !this.projected && !hasMerges()) {
 			return null;
 		}
 		long[] settled = new long[this.size];
@@ -191,7 +223,8 @@ public final class CallDeduplicationTable {
 				this.replies[i].writeTo(writer.writeLong(this.ids[i]));
 			}
 		}
-		writer.writeInt(this.highestEvictedIds.size() + (this.projected ? 1 : 0));
+		writer.writeInt(this.highestEvictedIds.size() + (this.projected ? 1 : 0) + this.merges.size());
+		this.merges.forEach(writer::writeLong);
 		if (this.projected) {
 			writer.writeLong(PROJECTED);
 		}
@@ -236,6 +269,9 @@ public final class CallDeduplicationTable {
 		for (long id : reader.readAll(WireReader::readLong)) {
 			if (id == PROJECTED) {
 				calls.projected = true;
+			}
+			else if (id < 0) {
+				calls.addMerge(id);
 			}
 			else {
 				calls.highestEvictedIds.put(caller(id), id);

@@ -165,6 +165,9 @@ final class HandlerInvocation {
 			this.stream = call;
 			return call.call().decode(this.context.codec);
 		}
+		if (message instanceof StateOffer.Idempotent offer) {
+			return offer.decode(this.cell.type(), this.context.codec);
+		}
 		if (message instanceof StateOffer offer) {
 			return offer.decode(this.cell.type(), this.context.codec);
 		}

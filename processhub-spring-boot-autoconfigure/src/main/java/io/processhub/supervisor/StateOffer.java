@@ -5,12 +5,15 @@
 
 package io.processhub.supervisor;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.process.ConflictAware;
 import io.processhub.state.EncodedState;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandler;
+import io.processhub.supervisor.persistence.StatePersistence;
 import io.processhub.wire.WireException;
 
 /**
@@ -22,33 +25,58 @@ import io.processhub.wire.WireException;
 public record StateOffer(byte[] state) {
 
 	OtherState decode(ProcessType type, PayloadCodec codec) {
+		return decode(type, codec, null);
+	}
+
+	private OtherState decode(ProcessType type, PayloadCodec codec, @Nullable Long id) {
 		EncodedState encoded = SnapshotFormat.read(this.state).state();
 		Object value = (encoded != null) ? type.serializer(codec).decode(encoded) : null;
 		if (value == null) {
 			throw new WireException("State offer contains no state");
 		}
-		return new OtherState(value);
+		return new OtherState(value, id);
+	}
+
+	/**
+	 * An offer that can be retried, because the process recognizes a repetition.
+	 *
+	 * @param id the id of the merge, which is negative
+	 * @param state the serialized state
+	 */
+	public record Idempotent(long id, byte[] state) {
+
+		OtherState decode(ProcessType type, PayloadCodec codec) {
+			return new StateOffer(this.state).decode(type, codec, this.id);
+		}
+
 	}
 
 	/**
 	 * The deserialized form of the message.
 	 *
 	 * @param value the state to merge
+	 * @param id the id of the merge, if the offer is {@link Idempotent}
 	 */
-	record OtherState(Object value) {
+	record OtherState(Object value, @Nullable Long id) {
 
 		static final MessageHandler HANDLER = new MessageHandler((instance, message, context) -> {
 			if (!(instance instanceof ConflictAware<?> aware)) {
 				throw new IllegalStateException("Process '%s' of type '%s' is not ConflictAware on this node"
 					.formatted(context.id(), context.type()));
 			}
-			merge(aware, ((OtherState) message).value());
+			((OtherState) message).mergeInto(aware, ((Instance) context).cell().persistence());
 			return null;
 		});
 
 		@SuppressWarnings("unchecked")
-		private static <S> void merge(ConflictAware<S> aware, Object other) {
-			aware.mergeState((S) other);
+		private <S> void mergeInto(ConflictAware<S> aware, StatePersistence persistence) {
+			if (this.id != null && persistence.containsMerge(this.id)) {
+				return;
+			}
+			aware.mergeState((S) this.value);
+			if (this.id != null) {
+				persistence.recordMerge(this.id);
+			}
 		}
 
 	}

@@ -8,21 +8,30 @@ package io.processhub.engine;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
+import io.processhub.annotation.Durability;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.heal.StateMerger;
+import io.processhub.engine.protocol.MessageKind;
+import io.processhub.engine.protocol.Protocol;
+import io.processhub.state.CallDeduplicationTable;
 import io.processhub.strategy.RedundancySignal;
 import io.processhub.strategy.ReplicationModel;
+import io.processhub.strategy.distribution.Sticky;
 import io.processhub.strategy.partition.StaticQuorum;
 import io.processhub.strategy.redundancy.Replication;
 
@@ -194,6 +203,124 @@ class StateMergerTests {
 		assertThat(counts).containsExactlyInAnyOrder(1L, 5L);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "NONE, DELIVER", "NONE, REPLY", "CLUSTER, DELIVER", "CLUSTER, REPLY" })
+	void stateIsMergedOnceIfTheOfferOrItsReplyIsLost(Durability durability, MessageKind kind, CapturedOutput output) {
+		this.cluster.durability = durability;
+		Conflict conflict = healWhileLosing(kind, Protocol.NEWEST);
+		add(conflict.survivor(), conflict.id(), 2 * CallDeduplicationTable.CAPACITY);
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(count(conflict.survivor(), conflict.id()))
+			.isEqualTo(conflict.sum() + 2 * CallDeduplicationTable.CAPACITY);
+		assertThat(conflict.sender().parts().merger().isIdle()).isTrue();
+		assertThat(output).doesNotContain("the state of its instance");
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "NONE", "CLUSTER" })
+	void stateIsMergedOnceIfTheSurvivorMigratesAfterALostReply(Durability durability) {
+		this.cluster.durability = durability;
+		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		this.cluster.leave(conflict.survivor());
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(count(conflict.sender(), conflict.id())).isEqualTo(conflict.sum());
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "NONE", "CLUSTER" })
+	void stateIsMergedOnceIfTheSurvivorRestartsAfterALostReply(Durability durability) {
+		this.cluster.durability = durability;
+		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		conflict.survivor().hub.send(conflict.id(), "crash");
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
+	}
+
+	@Test
+	void stateIsMergedAgainIfTheFirstMergeIsLostWithItsNode() {
+		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		this.cluster.kill(conflict.survivor());
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(count(conflict.sender(), conflict.id())).isEqualTo(3);
+	}
+
+	@Test
+	void stateIsMergedAgainIfTheFirstMergeCannotBeSaved() {
+		this.cluster.durability = Durability.CLUSTER;
+		AtomicInteger merges = new AtomicInteger();
+		this.cluster.instances = (member) -> () -> new Counter(this.cluster) {
+
+			@Override
+			public void mergeState(Long other) {
+				super.mergeState(other);
+				if (merges.incrementAndGet() == 1) {
+					handle("break");
+				}
+			}
+
+		};
+		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(merges).hasValue(2);
+		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
+	}
+
+	@Test
+	void offerIsRetriedIfItsSenderLosesTheQuorumBriefly() {
+		this.cluster.partitionTolerance = new StaticQuorum(2, false);
+		this.cluster.distribution = () -> new Sticky(64);
+		this.cluster.join("m0");
+		Conflict conflict = healWhileLosing(MessageKind.DELIVER, Protocol.NEWEST);
+		this.cluster.cutOff(conflict.sender());
+		this.cluster.advance(MOMENT);
+		assertThat(conflict.sender().hub.isPartitioned()).isTrue();
+		this.cluster.joinAgain(conflict.sender(), "m4");
+		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
+	}
+
+	@Test
+	void retriesEndWithAWarningIfNoReplyArrives(CapturedOutput output) {
+		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		this.cluster.lost.add(MessageKind.REPLY);
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(conflict.sender().parts().merger().isIdle()).isTrue();
+		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
+		assertThat(output).contains("may not have been merged").doesNotContain("is lost");
+	}
+
+	@Test
+	void offerIsNotRepeatedWhileAnOlderNodeIsPresent(CapturedOutput output) {
+		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.OLDEST);
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(this.cluster.sent(MessageKind.DELIVER)).hasSize(1);
+		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
+		assertThat(output).contains("may not have been merged");
+	}
+
+	/**
+	 * Run a process on both sides of a partition, and lose one kind of message while the
+	 * partition heals.
+	 * @param protocol the protocol version of the node that survives
+	 */
+	private Conflict healWhileLosing(MessageKind kind, int protocol) {
+		this.cluster.distribution = () -> new Sticky(64);
+		Member survivor = this.cluster.begin("m1");
+		survivor.protocol = protocol;
+		this.cluster.await(survivor.engine.start());
+		Member sender = this.cluster.join("m2");
+		String id = startOn(sender);
+		add(sender, id, 3);
+		this.cluster.dropped = (message) -> message.kind() == kind
+				&& (message.from().equals(sender.name) || message.to().equals(sender.name));
+		takeForDead(sender);
+		add(survivor, id, 2);
+		this.cluster.joinAgain(sender, "m3");
+		this.cluster.dropped = (message) -> false;
+		assertThat(sender.parts().merger().isIdle()).as("the offer has ended").isFalse();
+		long backup = (this.cluster.durability == Durability.CLUSTER) ? 3 : 0;
+		return new Conflict(id, survivor, sender, backup + 2 + 3);
+	}
+
 	private void takeForDead(Member member) {
 		this.cluster.members.remove(member.name);
 		this.cluster.members.values().forEach(Member::tell);
@@ -222,6 +349,9 @@ class StateMergerTests {
 		String id = this.cluster.idOn(member);
 		this.cluster.await(member.hub.start(ProcessSpec.of(id, TestCluster.TYPE)));
 		return id;
+	}
+
+	private record Conflict(String id, Member survivor, Member sender, long sum) {
 	}
 
 }

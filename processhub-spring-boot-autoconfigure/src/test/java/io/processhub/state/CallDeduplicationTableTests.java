@@ -7,6 +7,7 @@ package io.processhub.state;
 
 import java.util.HexFormat;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,15 @@ class CallDeduplicationTableTests {
 		assertThat(read(stored).deduplicationTable().find(CALLER, false)).isNotNull()
 			.extracting(RecordedReply::value)
 			.isEqualTo(new byte[] { 10, 11 });
+	}
+
+	@Test
+	void newestMergesAreKeptWhenCallsAreEvicted() {
+		LongStream.rangeClosed(1, 17).forEach((i) -> this.calls.addMerge(-i));
+		LongStream.rangeClosed(1, 200).forEach((i) -> add(CALLER * i));
+		CallDeduplicationTable read = read(this.calls.toBytes()).deduplicationTable();
+		assertThat(read.containsMerge(-1)).isFalse();
+		assertThat(LongStream.rangeClosed(-17, -2)).allMatch(read::containsMerge);
 	}
 
 	private void add(long id) {

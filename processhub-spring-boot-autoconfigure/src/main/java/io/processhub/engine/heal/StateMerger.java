@@ -5,20 +5,29 @@
 
 package io.processhub.engine.heal;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import io.processhub.CallTimeoutException;
+import io.processhub.HubNotRunningException;
+import io.processhub.HubPartitionedException;
 import io.processhub.MailboxFullException;
+import io.processhub.ProcessHubException;
+import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.routing.MessageSender;
@@ -47,6 +56,11 @@ public final class StateMerger {
 	 * instance may be migrating, because the partition has only just healed.
 	 */
 	private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(1);
+
+	/**
+	 * How long to wait for a reply before an idempotent offer is repeated.
+	 */
+	private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(15);
 
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(200));
 
@@ -85,6 +99,8 @@ public final class StateMerger {
 	private int inFlight;
 
 	private final AtomicInteger undelivered = new AtomicInteger();
+
+	private final AtomicLong sequence = new AtomicLong();
 
 	public StateMerger(HubContext context, Registry registry, ProcessSupervisor supervisor, MessageSender sender,
 			NodeReadiness readiness, Rejoin rejoin, ReplicatedStates replicated, Executor workers) {
@@ -142,8 +158,17 @@ public final class StateMerger {
 		// changes twice
 		if (this.supervisor.states().removeUnmergedState(id, left) && record != null && left.mergeable()
 				&& !this.replicated.isReplicated(record.spec().type())) {
-			offer(new Offer(id, left, new CompletableFuture<>()));
+			offer(new Offer(id, left.assignment().replica(), message(left.state()), new CompletableFuture<>()));
 		}
+	}
+
+	private Object message(byte[] state) {
+		if (this.sender.protocol() < Protocol.IDEMPOTENT_MERGES) {
+			return new StateOffer(state);
+		}
+		String name = this.context.node().id() + ":" + this.sequence.incrementAndGet();
+		long hash = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits();
+		return new StateOffer.Idempotent(hash | Long.MIN_VALUE, state);
 	}
 
 	private void offer(Offer offer) {
@@ -164,26 +189,29 @@ public final class StateMerger {
 	}
 
 	private void deliver(Offer offer, long deadline) {
-		this.sender
-			.call(offer.id(), offer.left().assignment().replica(), new StateOffer(offer.left().state()), null,
-					DELIVERY_TIMEOUT)
-			.whenComplete((nothing, failure) -> {
-				if (failure != null && FailureCode.unwrap(failure) instanceof MailboxFullException refusal
-						&& offer.id().equals(refusal.getProcessId()) && this.context.now() - deadline < 0) {
+		Duration timeout = offer.isIdempotent() ? ATTEMPT_TIMEOUT : DELIVERY_TIMEOUT;
+		this.sender.call(offer.id(), offer.replica(), offer.message(), null, timeout).whenComplete((nothing, error) -> {
+			if (error != null) {
+				Throwable failure = FailureCode.unwrap(error);
+				if (offer.isRetryableAfter(failure) && this.context.now() - deadline < 0) {
 					this.context.scheduler()
 						.schedule(this.context.delay(BACKOFF),
 								() -> this.workers.execute(() -> deliver(offer, deadline)));
 					return;
 				}
-				if (failure != null) {
-					this.warnings.warn(() -> ("Hub '%s', process '%s': the state of its instance on %s could not be "
-							+ "merged into the other instance, and is lost: %s")
-						.formatted(this.context.hubId(), offer.id(), this.context.node(),
-								ErrorText.message(FailureCode.unwrap(failure))));
-				}
-				this.undelivered.decrementAndGet();
-				offer.ended().complete(null);
-			});
+				warn(offer, failure);
+			}
+			this.undelivered.decrementAndGet();
+			offer.ended().complete(null);
+		});
+	}
+
+	private void warn(Offer offer, Throwable failure) {
+		String result = (offer.isTransient(failure) || failure instanceof HubNotRunningException)
+				? "may not have been merged into the other instance"
+				: "could not be merged into the other instance, and is lost";
+		this.warnings.warn(() -> "Hub '%s', process '%s': the state of its instance on %s %s: %s"
+			.formatted(this.context.hubId(), offer.id(), this.context.node(), result, ErrorText.message(failure)));
 	}
 
 	private void next() {
@@ -202,7 +230,26 @@ public final class StateMerger {
 	 * The state of a stopped instance that is to be sent to the surviving instance for
 	 * merging.
 	 */
-	private record Offer(String id, UnmergedState left, CompletableFuture<Void> ended) {
+	private record Offer(String id, int replica, Object message, CompletableFuture<Void> ended) {
+
+		boolean isIdempotent() {
+			return this.message instanceof StateOffer.Idempotent;
+		}
+
+		boolean isRetryableAfter(Throwable failure) {
+			return isTransient(failure) && (isIdempotent() || failure instanceof MailboxFullException);
+		}
+
+		/**
+		 * Return whether the delivery has failed for a reason that may pass. A failure
+		 * that names another process was thrown by {@code mergeState}.
+		 */
+		boolean isTransient(Throwable failure) {
+			return failure instanceof ProcessHubException known && this.id.equals(known.getProcessId())
+					&& (failure instanceof MailboxFullException || failure instanceof CallTimeoutException
+							|| failure instanceof ProcessUnavailableException
+							|| failure instanceof HubPartitionedException);
+		}
 
 	}
 

@@ -83,6 +83,12 @@ public final class Protocol {
 	 */
 	public static final int FORWARDED_WRITES = 10;
 
+	/**
+	 * The first protocol version in which a process recognizes a repeated offer of a
+	 * state to merge.
+	 */
+	public static final int IDEMPOTENT_MERGES = 10;
+
 	private Protocol() {
 	}
 

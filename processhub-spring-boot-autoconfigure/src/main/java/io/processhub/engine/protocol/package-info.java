@@ -35,11 +35,11 @@
  * {@code SlotProcessor} with its {@code Backup}, {@code SlotQuestion},
  * {@code SlotHolder}, {@code SlotMergePolicy}, {@code BatchTask} and
  * {@code WireException}. The codec sends {@code MethodCall}, {@code StreamCall},
- * {@code StateOffer}, {@code ReminderCommand}, {@code KeyedCall.Serialized},
- * {@code ProcessSpec}, {@code JavaSerialization.Placeholder} and
- * {@code ValueRefusedException}, including the names of their fields.
- * {@code ExchangedClassTests} and {@code ValueFormatTests} decode the bytes of those that
- * have been released.</li>
+ * {@code StateOffer}, {@code StateOffer.Idempotent}, {@code ReminderCommand},
+ * {@code KeyedCall.Serialized}, {@code ProcessSpec},
+ * {@code JavaSerialization.Placeholder} and {@code ValueRefusedException}, including the
+ * names of their fields. {@code ExchangedClassTests} and {@code ValueFormatTests} decode
+ * the bytes of those that have been released.</li>
  * </ul>
  * <p>
  * {@code UpgradeE2eTests} performs a rolling upgrade from the last release under load,

@@ -86,6 +86,13 @@ public final class MessageSender {
 		return this.calls.hubId();
 	}
 
+	/**
+	 * Return the {@link Protocol} version that all recipients support.
+	 */
+	public int protocol() {
+		return this.router.protocol();
+	}
+
 	public ProcessReference reference(String id) {
 		return reference(id, RoutedMessage.ANY_REPLICA);
 	}

@@ -198,6 +198,11 @@ final class OutputGate {
 		this.calls.add(callId, reply, size());
 	}
 
+	void recordMerge(long id) {
+		this.unpersistedCalls.add(id, null, this.lastSequence);
+		this.calls.addMerge(id);
+	}
+
 	// Buffering and removing the output of handlers
 
 	/**

@@ -28,6 +28,12 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 
 	final CellHandle cell;
 
+	/**
+	 * The merges that the state includes, for the durability modes that do not
+	 * deduplicate calls. Guarded by the monitor of the cell.
+	 */
+	private @Nullable CallDeduplicationTable merges;
+
 	StatePersistence(CellHandle cell) {
 		this.cell = cell;
 	}
@@ -61,6 +67,28 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	 */
 	public CallDeduplicationTable.@Nullable RecordedReply findReply(long callId, boolean retried) {
 		return null;
+	}
+
+	/**
+	 * Return whether the state already includes the merge with the given id.
+	 */
+	public boolean containsMerge(long id) {
+		synchronized (this.cell) {
+			return this.merges != null && this.merges.containsMerge(id);
+		}
+	}
+
+	/**
+	 * Record that the state of a duplicate instance has been merged. The record moves
+	 * with the state.
+	 */
+	public void recordMerge(long id) {
+		synchronized (this.cell) {
+			if (this.merges == null) {
+				this.merges = new CallDeduplicationTable();
+			}
+			this.merges.addMerge(id);
+		}
 	}
 
 	/**
@@ -177,12 +205,13 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	// Snapshots and callbacks for an instance that crashes, stops or moves
 
 	/**
-	 * Create a snapshot from a state, the current reminders and, if the durability mode
-	 * has one, the call deduplication table. Thread-safe.
+	 * Create a snapshot from a state, the current reminders and, if the process has one,
+	 * the call deduplication table. Thread-safe.
 	 */
 	public Snapshot snapshot(@Nullable EncodedState state) {
 		synchronized (this.cell) {
-			return Snapshot.of(state, this.cell.reminders());
+			return (state != null && this.merges != null) ? Snapshot.of(state, this.merges, this.cell.reminders())
+					: Snapshot.of(state, this.cell.reminders());
 		}
 	}
 
@@ -249,6 +278,10 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 		// reminders in place
 		if (!snapshot.isStateOnly()) {
 			this.cell.restoreReminders(snapshot.reminders());
+			CallDeduplicationTable table = snapshot.deduplicationTable();
+			if (table.hasMerges()) {
+				this.merges = table;
+			}
 		}
 	}
 

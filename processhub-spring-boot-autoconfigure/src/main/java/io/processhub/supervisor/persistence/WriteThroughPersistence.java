@@ -121,6 +121,20 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	@Override
+	public boolean containsMerge(long id) {
+		synchronized (this.cell) {
+			return this.gate.calls().containsMerge(id);
+		}
+	}
+
+	@Override
+	public void recordMerge(long id) {
+		synchronized (this.cell) {
+			this.gate.recordMerge(id);
+		}
+	}
+
+	@Override
 	public boolean afterDuplicate(MessageOutput output) {
 		if (!isAvailable()) {
 			return false;
