@@ -19,13 +19,12 @@ public interface ConflictAware<S> extends HandoverAware<S> {
 	 * Merge the state of a duplicate instance that was stopped in favor of this one.
 	 * Invoked once for each duplicate, between two messages, on a handler thread. This
 	 * happens some time after the partition has healed, so further messages may have been
-	 * handled in the meantime. If the node of this instance is lost during the merge, the
-	 * method is invoked again on the next instance, unless the merged state has been
-	 * saved.
+	 * handled in the meantime. The method can be invoked again if its changes have been
+	 * lost, for example with the node of this instance.
 	 * <p>
 	 * If the method throws an exception, this instance continues unless
 	 * {@link io.processhub.annotation.HubProcess#onError()} specifies otherwise. The
-	 * other state is then lost, which is logged on the node that it came from.
+	 * other state is then lost, which is logged.
 	 * @param other the result of {@link #handoverState()} of the other instance, obtained
 	 * before its {@link ProcessLifecycle#stopping}; never {@code null}
 	 */

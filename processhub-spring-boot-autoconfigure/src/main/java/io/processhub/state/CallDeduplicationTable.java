@@ -83,15 +83,19 @@ public final class CallDeduplicationTable {
 		return !this.merges.isEmpty();
 	}
 
-	public boolean containsMerge(long id) {
-		return this.merges.contains(id);
-	}
-
-	public void addMerge(long id) {
+	/**
+	 * Record a merge.
+	 * @return {@code false} if the table already has the merge
+	 */
+	public boolean addMerge(long id) {
 		Assert.isTrue(id < 0, "The id of a merge must be negative");
+		if (this.merges.contains(id)) {
+			return false;
+		}
 		this.merges = Stream.concat(this.merges.stream(), Stream.of(id))
 			.skip((this.merges.size() < MAX_MERGES) ? 0 : 1)
 			.toList();
+		return true;
 	}
 
 	/**

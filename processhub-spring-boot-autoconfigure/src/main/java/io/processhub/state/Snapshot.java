@@ -17,8 +17,8 @@ import io.processhub.wire.WireReader;
  * in time.
  *
  * @param state the state, or {@code null} if the process has none
- * @param handledCalls the serialized {@link CallDeduplicationTable} with the calls that
- * the state reflects, or {@code null} if the table is empty
+ * @param handledCalls the serialized {@link CallDeduplicationTable} with the calls and
+ * merges that the state reflects, or {@code null} if the table is empty
  * @param reminders the reminders
  * @param messages the uncommitted durable messages that the process has sent or handled
  * to reach this state. They are committed with the snapshot, but are not part of its
@@ -62,7 +62,7 @@ public record Snapshot(@Nullable EncodedState state, byte @Nullable [] handledCa
 	}
 
 	/**
-	 * Return whether the snapshot has neither handled calls nor reminders.
+	 * Return whether the snapshot has neither a deduplication table nor reminders.
 	 */
 	public boolean isStateOnly() {
 		return this.handledCalls == null && this.reminders.isEmpty();

@@ -82,6 +82,11 @@ final class HandlerInvocation {
 
 	private @Nullable MethodStatistics statistics;
 
+	/**
+	 * The id of the merge that this invocation has recorded.
+	 */
+	private @Nullable Long mergeId;
+
 	HandlerInvocation(Turn turn) {
 		this.turn = turn;
 		this.cell = turn.cell();
@@ -335,6 +340,14 @@ final class HandlerInvocation {
 		}
 		this.turn.commit(HandlerCommit.begin(this.instance, this.envelope, handler, message, this.idempotentCall,
 				HandlerJournal.begin(this.instance, this.envelope, handler, message, this.observation)));
+		if (message instanceof StateOffer.OtherState other && other.id() != null) {
+			// Record the merge first, because a checkpoint or an exception in the handler
+			// can keep a part of its changes
+			if (!this.persistence.addMerge(other.id())) {
+				return null;
+			}
+			this.mergeId = other.id();
+		}
 		this.turn.handler(handler, this.instance.isRunnable());
 		try {
 			return handler.handle(this.instance.requiredTarget(), message, this.instance);
@@ -547,7 +560,9 @@ final class HandlerInvocation {
 			}
 			this.instance.crash(error);
 		}
-		else if (!this.envelope.isCall()) {
+		else if (!this.envelope.isCall() || this.mergeId != null) {
+			// The sender of a state may only get the reply to a repetition, which
+			// succeeds
 			this.context.handlerErrors.log(this.cell, error);
 		}
 	}
@@ -558,6 +573,9 @@ final class HandlerInvocation {
 	 * replaces the instance.
 	 */
 	private void rolledBack(Throwable error) {
+		if (this.mergeId != null) {
+			this.persistence.removeMerge(this.mergeId);
+		}
 		if (this.envelope instanceof DurableDelivery delivery) {
 			delivery.rollBack(this.cell);
 		}

@@ -13,7 +13,6 @@ import io.processhub.state.EncodedState;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandler;
-import io.processhub.supervisor.persistence.StatePersistence;
 import io.processhub.wire.WireException;
 
 /**
@@ -64,19 +63,13 @@ public record StateOffer(byte[] state) {
 				throw new IllegalStateException("Process '%s' of type '%s' is not ConflictAware on this node"
 					.formatted(context.id(), context.type()));
 			}
-			((OtherState) message).mergeInto(aware, ((Instance) context).cell().persistence());
+			merge(aware, ((OtherState) message).value());
 			return null;
 		});
 
 		@SuppressWarnings("unchecked")
-		private <S> void mergeInto(ConflictAware<S> aware, StatePersistence persistence) {
-			if (this.id != null && persistence.containsMerge(this.id)) {
-				return;
-			}
-			aware.mergeState((S) this.value);
-			if (this.id != null) {
-				persistence.recordMerge(this.id);
-			}
+		private static <S> void merge(ConflictAware<S> aware, Object other) {
+			aware.mergeState((S) other);
 		}
 
 	}

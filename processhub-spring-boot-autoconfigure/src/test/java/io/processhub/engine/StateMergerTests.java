@@ -29,6 +29,7 @@ import io.processhub.engine.heal.StateMerger;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.state.CallDeduplicationTable;
+import io.processhub.state.PersistenceSettings;
 import io.processhub.strategy.RedundancySignal;
 import io.processhub.strategy.ReplicationModel;
 import io.processhub.strategy.distribution.Sticky;
@@ -247,22 +248,35 @@ class StateMergerTests {
 	@Test
 	void stateIsMergedAgainIfTheFirstMergeCannotBeSaved() {
 		this.cluster.durability = Durability.CLUSTER;
-		AtomicInteger merges = new AtomicInteger();
-		this.cluster.instances = (member) -> () -> new Counter(this.cluster) {
-
-			@Override
-			public void mergeState(Long other) {
-				super.mergeState(other);
-				if (merges.incrementAndGet() == 1) {
-					handle("break");
-				}
-			}
-
-		};
+		AtomicInteger merges = afterMerges(1, "break");
 		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(merges).hasValue(2);
 		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
+	}
+
+	@Test
+	void mergeThatCanNeverBeSavedIsAttemptedThreeTimes() {
+		this.cluster.durability = Durability.CLUSTER;
+		AtomicInteger merges = afterMerges(Integer.MAX_VALUE, "break");
+		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(merges).hasValue(3);
+		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum() - 3);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "NONE, false", "NONE, true", "CLUSTER, false", "CLUSTER, true" })
+	void mergeThatThrowsIsRepeatedOnlyIfItWasRolledBack(Durability durability, boolean atomic, CapturedOutput output) {
+		this.cluster.durability = durability;
+		this.cluster.typeChange = (type) -> type
+			.withPersistence(new PersistenceSettings(durability, 1, null, null, null, atomic));
+		AtomicInteger merges = afterMerges(1, "crash");
+		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(merges).hasValue(atomic ? 2 : 1);
+		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
+		assertThat(output.getAll().contains("Told to crash")).as("the exception is logged").isEqualTo(!atomic);
 	}
 
 	@Test
@@ -282,7 +296,7 @@ class StateMergerTests {
 	void retriesEndWithAWarningIfNoReplyArrives(CapturedOutput output) {
 		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
 		this.cluster.lost.add(MessageKind.REPLY);
-		this.cluster.advance(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(conflict.sender().parts().merger().isIdle()).isTrue();
 		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
 		assertThat(output).contains("may not have been merged").doesNotContain("is lost");
@@ -319,6 +333,26 @@ class StateMergerTests {
 		assertThat(sender.parts().merger().isIdle()).as("the offer has ended").isFalse();
 		long backup = (this.cluster.durability == Durability.CLUSTER) ? 3 : 0;
 		return new Conflict(id, survivor, sender, backup + 2 + 3);
+	}
+
+	/**
+	 * Let the first merges end by handling a message.
+	 * @return the number of all merges
+	 */
+	private AtomicInteger afterMerges(int first, String message) {
+		AtomicInteger merges = new AtomicInteger();
+		this.cluster.instances = (member) -> () -> new Counter(this.cluster) {
+
+			@Override
+			public void mergeState(Long other) {
+				super.mergeState(other);
+				if (merges.incrementAndGet() <= first) {
+					handle(message);
+				}
+			}
+
+		};
+		return merges;
 	}
 
 	private void takeForDead(Member member) {

@@ -57,8 +57,16 @@ class CallDeduplicationTableTests {
 		LongStream.rangeClosed(1, 17).forEach((i) -> this.calls.addMerge(-i));
 		LongStream.rangeClosed(1, 200).forEach((i) -> add(CALLER * i));
 		CallDeduplicationTable read = read(this.calls.toBytes()).deduplicationTable();
-		assertThat(read.containsMerge(-1)).isFalse();
-		assertThat(LongStream.rangeClosed(-17, -2)).allMatch(read::containsMerge);
+		assertThat(LongStream.rangeClosed(-17, -2)).noneMatch(read::addMerge);
+		assertThat(read.addMerge(-1)).isTrue();
+	}
+
+	@Test
+	void mergeIsWrittenAmongTheEvictedIds() {
+		byte[] bytes = HexFormat.of().parseHex("0001ffffffffffffffffff0100");
+		this.calls.addMerge(-1);
+		assertThat(this.calls.toBytes()).isEqualTo(bytes);
+		assertThat(read(bytes).deduplicationTable().addMerge(-1)).isFalse();
 	}
 
 	private void add(long id) {

@@ -58,9 +58,16 @@ public final class StateMerger {
 	private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(1);
 
 	/**
-	 * How long to wait for a reply before an idempotent offer is repeated.
+	 * How long to wait for a reply before an idempotent offer is repeated. The time
+	 * doubles with each attempt, so that an offer gets through a long mailbox.
 	 */
 	private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(15);
+
+	/**
+	 * The maximum number of attempts that end without a result. The limit is low, because
+	 * a merged state that cannot be saved crashes the surviving instance each time.
+	 */
+	private static final int MAX_ATTEMPTS = 3;
 
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(200));
 
@@ -185,30 +192,35 @@ public final class StateMerger {
 
 	private void begin(Offer offer) {
 		TimeLimit.withTimeout(this.context, offer.ended(), SLOW_THRESHOLD, () -> null).thenRun(this::next);
-		this.workers.execute(() -> deliver(offer, this.context.now() + DELIVERY_TIMEOUT.toNanos()));
+		this.workers.execute(() -> deliver(offer, this.context.now() + DELIVERY_TIMEOUT.toNanos(), 0));
 	}
 
-	private void deliver(Offer offer, long deadline) {
-		Duration timeout = offer.isIdempotent() ? ATTEMPT_TIMEOUT : DELIVERY_TIMEOUT;
+	/**
+	 * Send an offer, and retry after a transient failure.
+	 * @param attempts the number of earlier attempts that have ended without a result
+	 */
+	private void deliver(Offer offer, long deadline, int attempts) {
+		Duration timeout = offer.isIdempotent() ? ATTEMPT_TIMEOUT.multipliedBy(1L << attempts) : DELIVERY_TIMEOUT;
 		this.sender.call(offer.id(), offer.replica(), offer.message(), null, timeout).whenComplete((nothing, error) -> {
 			if (error != null) {
 				Throwable failure = FailureCode.unwrap(error);
-				if (offer.isRetryableAfter(failure) && this.context.now() - deadline < 0) {
+				int made = attempts + (offer.isWithoutResult(failure) ? 1 : 0);
+				if (offer.isRetryableAfter(failure) && made < MAX_ATTEMPTS && this.context.now() - deadline < 0) {
 					this.context.scheduler()
 						.schedule(this.context.delay(BACKOFF),
-								() -> this.workers.execute(() -> deliver(offer, deadline)));
+								() -> this.workers.execute(() -> deliver(offer, deadline, made)));
 					return;
 				}
-				warn(offer, failure);
+				warn(offer, failure, made > 0 || failure instanceof HubPartitionedException
+						|| failure instanceof HubNotRunningException);
 			}
 			this.undelivered.decrementAndGet();
 			offer.ended().complete(null);
 		});
 	}
 
-	private void warn(Offer offer, Throwable failure) {
-		String result = (offer.isTransient(failure) || failure instanceof HubNotRunningException)
-				? "may not have been merged into the other instance"
+	private void warn(Offer offer, Throwable failure, boolean uncertain) {
+		String result = uncertain ? "may not have been merged into the other instance"
 				: "could not be merged into the other instance, and is lost";
 		this.warnings.warn(() -> "Hub '%s', process '%s': the state of its instance on %s %s: %s"
 			.formatted(this.context.hubId(), offer.id(), this.context.node(), result, ErrorText.message(failure)));
@@ -237,18 +249,20 @@ public final class StateMerger {
 		}
 
 		boolean isRetryableAfter(Throwable failure) {
-			return isTransient(failure) && (isIdempotent() || failure instanceof MailboxFullException);
+			return is(MailboxFullException.class, failure)
+					|| (isIdempotent() && (isWithoutResult(failure) || is(HubPartitionedException.class, failure)));
+		}
+
+		boolean isWithoutResult(Throwable failure) {
+			return is(CallTimeoutException.class, failure) || is(ProcessUnavailableException.class, failure);
 		}
 
 		/**
-		 * Return whether the delivery has failed for a reason that may pass. A failure
-		 * that names another process was thrown by {@code mergeState}.
+		 * Return whether the delivery has failed with an exception of the given type. A
+		 * failure that names another process was thrown by {@code mergeState}.
 		 */
-		boolean isTransient(Throwable failure) {
-			return failure instanceof ProcessHubException known && this.id.equals(known.getProcessId())
-					&& (failure instanceof MailboxFullException || failure instanceof CallTimeoutException
-							|| failure instanceof ProcessUnavailableException
-							|| failure instanceof HubPartitionedException);
+		private boolean is(Class<? extends ProcessHubException> type, Throwable failure) {
+			return type.isInstance(failure) && this.id.equals(type.cast(failure).getProcessId());
 		}
 
 	}

@@ -198,9 +198,12 @@ final class OutputGate {
 		this.calls.add(callId, reply, size());
 	}
 
-	void recordMerge(long id) {
-		this.unpersistedCalls.add(id, null, this.lastSequence);
-		this.calls.addMerge(id);
+	boolean addMerge(long id) {
+		boolean added = this.calls.addMerge(id);
+		if (added) {
+			this.unpersistedCalls.add(id, null, this.lastSequence);
+		}
+		return added;
 	}
 
 	// Buffering and removing the output of handlers

@@ -40,8 +40,11 @@ public final class Savepoint {
 	 */
 	public static Savepoint of(StatePersistence persistence, @Nullable EncodedState state) {
 		synchronized (persistence.cell) {
-			return new Savepoint(persistence,
-					Snapshot.of(state, persistence.cell.reminders()).withMessages(persistence.pendingMessages()));
+			// Without an output gate, the savepoint may be handed over, and so needs the
+			// ids of the merges
+			Snapshot snapshot = persistence.gatesOutput() ? Snapshot.of(state, persistence.cell.reminders())
+					: persistence.snapshot(state);
+			return new Savepoint(persistence, snapshot.withMessages(persistence.pendingMessages()));
 		}
 	}
 

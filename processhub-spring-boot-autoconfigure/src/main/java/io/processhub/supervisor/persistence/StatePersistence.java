@@ -70,24 +70,27 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Return whether the state already includes the merge with the given id.
-	 */
-	public boolean containsMerge(long id) {
-		synchronized (this.cell) {
-			return this.merges != null && this.merges.containsMerge(id);
-		}
-	}
-
-	/**
-	 * Record that the state of a duplicate instance has been merged. The record moves
+	 * Record that the state of a duplicate instance is being merged. The record moves
 	 * with the state.
+	 * @return {@code false} if the state already includes this merge
 	 */
-	public void recordMerge(long id) {
+	public boolean addMerge(long id) {
 		synchronized (this.cell) {
 			if (this.merges == null) {
 				this.merges = new CallDeduplicationTable();
 			}
-			this.merges.addMerge(id);
+			return this.merges.addMerge(id);
+		}
+	}
+
+	/**
+	 * Forget a merge whose changes have been rolled back.
+	 */
+	public void removeMerge(long id) {
+		synchronized (this.cell) {
+			if (this.merges != null) {
+				this.merges.remove(id);
+			}
 		}
 	}
 
@@ -274,7 +277,7 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	 * Initialize the persistence from the snapshot that a new instance starts with.
 	 */
 	public void onStart(Snapshot snapshot) {
-		// A snapshot without reminders and handled calls leaves the cell's current
+		// A snapshot that only has a state leaves the cell's current
 		// reminders in place
 		if (!snapshot.isStateOnly()) {
 			this.cell.restoreReminders(snapshot.reminders());

@@ -121,16 +121,16 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	@Override
-	public boolean containsMerge(long id) {
+	public boolean addMerge(long id) {
 		synchronized (this.cell) {
-			return this.gate.calls().containsMerge(id);
+			return this.gate.addMerge(id);
 		}
 	}
 
 	@Override
-	public void recordMerge(long id) {
+	public void removeMerge(long id) {
 		synchronized (this.cell) {
-			this.gate.recordMerge(id);
+			this.gate.calls().remove(id);
 		}
 	}
 
