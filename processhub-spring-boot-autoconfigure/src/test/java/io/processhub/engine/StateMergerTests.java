@@ -7,10 +7,12 @@ package io.processhub.engine;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,7 @@ import io.processhub.directory.ReplicaId;
 import io.processhub.engine.heal.StateMerger;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Protocol;
+import io.processhub.process.ProcessContext;
 import io.processhub.state.CallDeduplicationTable;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.strategy.RedundancySignal;
@@ -91,14 +94,7 @@ class StateMergerTests {
 
 	@Test
 	void survivorsThatHangDoNotDelayOtherMerges() {
-		this.cluster.instances = (member) -> () -> new Counter(this.cluster) {
-
-			@Override
-			Object handle(Object message) {
-				return "hang".equals(message) ? new CompletableFuture<>() : super.handle(message);
-			}
-
-		};
+		allowHanging();
 		Member first = this.cluster.join("m1");
 		Member second = this.cluster.join("m2");
 		this.cluster.await(first.hub.start(
@@ -280,6 +276,45 @@ class StateMergerTests {
 	}
 
 	@Test
+	void stateIsMergedOnceIfTheSurvivorCrashesAfterACheckpointInTheMerge() {
+		this.cluster.durability = Durability.CLUSTER;
+		this.cluster.instances = (member) -> () -> new Counter(this.cluster) {
+
+			private @Nullable ProcessContext context;
+
+			@Override
+			public void started(ProcessContext context) {
+				this.context = context;
+			}
+
+			@Override
+			public void mergeState(Long other) {
+				super.mergeState(other);
+				Objects.requireNonNull(this.context).checkpoint();
+				handle("break");
+			}
+
+		};
+		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
+	}
+
+	@Test
+	void stateIsMergedOnceIfTheSavepointOfAHungHandlerIsHandedOver() {
+		this.cluster.typeChange = (type) -> type
+			.withPersistence(new PersistenceSettings(Durability.NONE, 1, null, null, null, true));
+		allowHanging();
+		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		conflict.survivor().hub.send(conflict.id(), "hang");
+		this.cluster.run();
+		conflict.survivor().engine.stop(Duration.ofMinutes(1));
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(running(conflict.sender(), conflict.id())).isOne();
+		assertThat(count(conflict.sender(), conflict.id())).isEqualTo(conflict.sum());
+	}
+
+	@Test
 	void offerIsRetriedIfItsSenderLosesTheQuorumBriefly() {
 		this.cluster.partitionTolerance = new StaticQuorum(2, false);
 		this.cluster.distribution = () -> new Sticky(64);
@@ -353,6 +388,17 @@ class StateMergerTests {
 
 		};
 		return merges;
+	}
+
+	private void allowHanging() {
+		this.cluster.instances = (member) -> () -> new Counter(this.cluster) {
+
+			@Override
+			Object handle(Object message) {
+				return "hang".equals(message) ? new CompletableFuture<>() : super.handle(message);
+			}
+
+		};
 	}
 
 	private void takeForDead(Member member) {
