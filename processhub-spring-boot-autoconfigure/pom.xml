@@ -638,6 +638,7 @@
 									<targetClasses>io.processhub.supervisor.persistence.*</targetClasses>
 									<targetTests>
 										<targetTest>io.processhub.supervisor.persistence.*Tests</targetTest>
+										<targetTest>io.processhub.engine.StateMergerTests</targetTest>
 										<targetTest>io.processhub.supervisor.CheckpointTests</targetTest>
 										<targetTest>io.processhub.supervisor.DeduplicationAfterCrashTests</targetTest>
 										<targetTest>io.processhub.supervisor.HandlerTransactionTests</targetTest>

@@ -139,6 +139,15 @@ class TransactionalCommitTests {
 	}
 
 	@Test
+	void transactionAwaitsItsSnapshotFromItsBeginUntilTheLastWrite() {
+		assertThat(this.cell.commits().awaitsSnapshot()).isFalse();
+		begin(false);
+		assertThat(this.cell.commits().awaitsSnapshot()).isTrue();
+		this.cell.commits().writeInHandlerTransaction();
+		assertThat(this.cell.commits().awaitsSnapshot()).isFalse();
+	}
+
+	@Test
 	void stoppedProcessStillWritesItsSnapshotIfADurableMessageDependsOnIt() {
 		PendingMessage message = this.cell.send(null);
 		begin(false);
