@@ -69,7 +69,7 @@ final class InstanceCallbacks {
 				// A task queue loses no data if it starts without its state
 				instance.lacksState(state == null && TaskType.of(type) == null);
 			}
-			else if (state != null && state.encoding() != EncodedState.Encoding.BINARY) {
+			else if (state != null) {
 				keepUnknownState(instance, type, state);
 			}
 			instance.cell().context.stateMonitor.forgetUnreadable(instance.id());
@@ -100,9 +100,11 @@ final class InstanceCallbacks {
 		}
 		SupervisorContext context = instance.cell().context;
 		if (context.typesWithUnknownState.add(type.name())) {
+			String remedy = (state.encoding() != EncodedState.Encoding.BINARY)
+					? "list its fields in droppedFields of @HubProcess" : "stop the process";
 			SupervisorContext.logger.warn(context.describe(instance.id(),
 					"it has saved state, but its class has no @ProcessState fields. The state is kept, in case another "
-							+ "release needs it. To delete the state, list its fields in droppedFields of @HubProcess"));
+							+ "release needs it. To delete the state, " + remedy));
 		}
 	}
 

@@ -8,8 +8,12 @@ package io.processhub.engine;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.processhub.annotation.Durability;
 import io.processhub.process.When;
@@ -20,19 +24,30 @@ import io.processhub.supervisor.handler.MessageHandlers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the rollback of a deployment that gives a process class its first state
- * field.
+ * Tests for the rollback of a deployment that gives a process class its first state.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class StatelessReleaseTests {
 
 	private final TestCluster cluster = new TestCluster();
 
 	@ParameterizedTest
 	@EnumSource
-	void stateSurvivesMovesAndAFailoverInAReleaseWithoutFields(Durability durability) {
-		UnaryOperator<ProcessType> withFields = (type) -> type
-			.withPersistence(new PersistenceSettings(durability, 2, this.cluster.form, Counter.class::cast));
-		this.cluster.typeChange = withFields;
+	void stateSurvivesMovesAndAFailoverInAReleaseWithoutFields(Durability durability, CapturedOutput output) {
+		assertStateSurvivesRollback(new PersistenceSettings(durability, 2, this.cluster.form, Counter.class::cast));
+		assertThat(output).contains("To delete the state, list its fields in droppedFields");
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "NONE", "AUTO", "CLUSTER" })
+	void binaryStateSurvivesInAReleaseThatIsNotHandoverAware(Durability durability, CapturedOutput output) {
+		assertStateSurvivesRollback(new PersistenceSettings(durability, 2, null));
+		assertThat(output).contains("To delete the state, stop the process");
+	}
+
+	private void assertStateSurvivesRollback(PersistenceSettings settings) {
+		UnaryOperator<ProcessType> withState = (type) -> type.withPersistence(settings);
+		this.cluster.typeChange = withState;
 		Member deployed = this.cluster.join("m1");
 		String id = this.cluster.startOn(deployed);
 		long count = this.cluster.await(deployed.hub.<Long>call(id, "add"));
@@ -49,7 +64,7 @@ class StatelessReleaseTests {
 		this.cluster.advance(Duration.ofSeconds(10));
 		this.cluster.kill(rolledBack);
 		assertThat(this.cluster.await(survivor.hub.<String>call(id, "add"))).isEqualTo("stateless");
-		this.cluster.typeChange = withFields;
+		this.cluster.typeChange = withState;
 		Member redeployed = this.cluster.join("m4");
 		this.cluster.leave(survivor);
 		assertThat(this.cluster.await(redeployed.hub.<Long>call(id, "add"))).isEqualTo(count + 1);
