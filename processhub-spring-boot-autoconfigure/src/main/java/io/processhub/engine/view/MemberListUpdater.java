@@ -402,9 +402,10 @@ public final class MemberListUpdater {
 	 * reach the database.
 	 */
 	private void learn(MemberList stored) {
-		boolean newer = stored.version() > this.quorum.view().list().version();
+		MemberListView before = this.quorum.view();
 		this.quorum.learn(stored);
-		if (newer) {
+		if (stored.version() > before.list().version()) {
+			this.warnings.listChanged(before, stored);
 			rollCall();
 		}
 	}

@@ -45,6 +45,21 @@ final class MemberListWarnings {
 		this.logged = current;
 	}
 
+	/**
+	 * Warn if this node has formed a new cluster although the previous members did not
+	 * shut down, so that they may still hold replicated state.
+	 */
+	void listChanged(MemberListView before, MemberList next) {
+		boolean founded = next.generation() > before.list().generation() && next.inSync().contains(before.node());
+		if (founded && !before.adopting() && !before.missing().isEmpty()
+				&& this.nodes.cluster().replication().isUsed()) {
+			logger.warn(("Hub '%s' has formed a new cluster on %s, because the members %s are unreachable and their "
+					+ "heartbeats in the database have stopped. CLUSTER processes start without the state that those "
+					+ "members held. Use durable = STORE for state that must survive the loss of all members")
+				.formatted(this.hub, before.node().name(), names(before.missing())));
+		}
+	}
+
 	List<String> current() {
 		Cluster cluster = this.nodes.cluster();
 		MemberListView view = this.nodes.memberList().view();

@@ -9,6 +9,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.view.NodeRecord;
@@ -18,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that replicated state keeps one history under {@code store-quorum}.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class MemberListReplicationTests extends AbstractMemberListTests {
 
 	@Test
@@ -63,7 +68,7 @@ class MemberListReplicationTests extends AbstractMemberListTests {
 	}
 
 	@Test
-	void excludedNodeContinuesWithoutTheWinnerOnlyAfterAReset() {
+	void excludedNodeContinuesWithoutTheWinnerOnlyAfterAReset(CapturedOutput output) {
 		excludeSecondNode();
 		this.c = restart(this.a);
 		heal(this.b, this.c);
@@ -71,6 +76,7 @@ class MemberListReplicationTests extends AbstractMemberListTests {
 		assertThat(failureOf(this.c.activate())).hasMessageContaining("reset the quorum");
 		this.cluster.await(this.c.memberList.resetQuorum().toCompletableFuture());
 		assertThat(startOn(this.c).state).isEqualTo("old");
+		assertThat(output).doesNotContain("has formed a new cluster");
 	}
 
 	@Test
@@ -110,6 +116,27 @@ class MemberListReplicationTests extends AbstractMemberListTests {
 		regroup(this.b);
 		this.cluster.advance(14_000);
 		assertThat(startOn(this.b).state).isEmpty();
+	}
+
+	@Test
+	void newNodeWarnsWhenItReplacesAFrozenMember(CapturedOutput output) {
+		form(1);
+		startAndAppend(this.a, "x");
+		this.a.pause(60_000);
+		this.b = this.cluster.start("b");
+		this.cluster.advance(20_000);
+		assertThat(startOn(this.b).state).isEmpty();
+		assertThat(output).containsOnlyOnce("has formed a new cluster on b, because the members [a] are unreachable");
+	}
+
+	@Test
+	void newNodeDoesNotWarnAfterAllMembersHaveShutDown(CapturedOutput output) {
+		form(1);
+		shutDown(this.a);
+		this.b = this.cluster.start("b");
+		this.cluster.advance(20_000);
+		assertThat(startOn(this.b).state).isEmpty();
+		assertThat(output).doesNotContain("has formed a new cluster");
 	}
 
 	@Test
