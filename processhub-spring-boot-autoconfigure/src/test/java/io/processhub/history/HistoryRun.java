@@ -12,8 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -59,6 +61,11 @@ final class HistoryRun {
 
 	private final List<Violation> violations = new ArrayList<>();
 
+	/**
+	 * The {@code CLUSTER} workloads that were active during a {@link ClusterReplacement}.
+	 */
+	private final Set<Workload> replaced = new HashSet<>();
+
 	private List<Workload> previous = List.of();
 
 	private List<Step> schedule = List.of();
@@ -66,6 +73,8 @@ final class HistoryRun {
 	private int round;
 
 	private int faults;
+
+	private int replacements;
 
 	private long workflowCount;
 
@@ -137,35 +146,69 @@ final class HistoryRun {
 		this.journal.event("Round %d", ++this.round);
 		String suffix = "-" + this.round + "-";
 		WorkflowWorkload workflows = new WorkflowWorkload(this.cluster.nodes(), this.tables, suffix);
-		List<Workload> workloads = createWorkloads(suffix, workflows);
+		List<Workload> inMemory = createClusterWorkloads(suffix);
+		List<Workload> workloads = new ArrayList<>(inMemory);
+		workloads.addAll(createStoreWorkloads(suffix, workflows));
 		long deadline;
+		Instant start;
 		try (Load load = new Load()) {
 			load.start(workloads, this.cluster.nodes());
+			start = Instant.now();
 			disturbance.run(workflows);
 			deadline = awaitCompleteCluster();
 		}
 		this.workflowCount += workflows.acknowledged();
+		checkReplacements(start, inMemory);
 		Stream.concat(workloads.stream(), this.previous.stream())
-			.forEach((workload) -> await(deadline, workload::check));
+			.forEach((workload) -> await(deadline, () -> check(workload)));
 		if (this.violations.isEmpty()) {
 			this.journal.event("Round %d is correct and complete %d s after its last fault; %s so far", this.round,
 					RECOVERY_TIMEOUT.minusNanos(deadline - System.nanoTime()).toSeconds(), this.journal.statistics());
 			this.previous.forEach((workload) -> Concurrently.map(workload.ids(),
 					(id) -> this.cluster.nodes().get(0).ask("stop", id)));
 			this.previous = workloads;
+			this.replaced.retainAll(workloads);
 			// The next round may kill other nodes, so the backups must be complete
 			awaitCompleteCluster();
 		}
 	}
 
-	private List<Workload> createWorkloads(String suffix, Workload workflows) {
+	private void checkReplacements(Instant start, List<Workload> inMemory) throws IOException {
+		for (Node node : this.cluster.nodes()) {
+			for (ClusterReplacement replacement : node.replacementsSince(start)) {
+				this.replacements++;
+				if (replacement.isExplainedBy(this.schedule, start)) {
+					this.journal.event("%s has replaced the unresponsive members %s", node, replacement.members());
+					this.replaced.addAll(inMemory);
+				}
+				else {
+					this.violations.add(new Violation(Violation.Kind.LOST,
+							node + " has replaced a healthy member: " + replacement));
+				}
+			}
+		}
+	}
+
+	private List<Violation> check(Workload workload) {
+		boolean mayLoseState = this.replaced.contains(workload);
+		return workload.check()
+			.stream()
+			.filter((violation) -> !mayLoseState || violation.kind() != Violation.Kind.LOST)
+			.toList();
+	}
+
+	private List<Workload> createClusterWorkloads(String suffix) {
 		List<Node> nodes = this.cluster.nodes();
 		return List.of(new ListWorkload(nodes, "cluster-list" + suffix, 16, Duration.ofMillis(700)),
-				new ListWorkload(nodes, "store-list" + suffix, 8, Duration.ofMillis(700)),
+				new ReminderWorkload(nodes, "cluster-timer" + suffix));
+	}
+
+	private List<Workload> createStoreWorkloads(String suffix, Workload workflows) {
+		List<Node> nodes = this.cluster.nodes();
+		return List.of(new ListWorkload(nodes, "store-list" + suffix, 8, Duration.ofMillis(700)),
 				new ListWorkload(nodes, "idle-list" + suffix, 3, Duration.ofSeconds(4)),
-				new TransferWorkload(nodes, "account" + suffix), new ReminderWorkload(nodes, "cluster-timer" + suffix),
-				new ReminderWorkload(nodes, "store-timer" + suffix), new ReminderWorkload(nodes, "idle-timer" + suffix),
-				workflows);
+				new TransferWorkload(nodes, "account" + suffix), new ReminderWorkload(nodes, "store-timer" + suffix),
+				new ReminderWorkload(nodes, "idle-timer" + suffix), workflows);
 	}
 
 	private void injectFaults() {
@@ -227,9 +270,9 @@ final class HistoryRun {
 
 	private String report() {
 		StringBuilder report = new StringBuilder(
-				"%d violations in %d rounds with %d faults; %s; %d workflows; %d packets blocked%n".formatted(
-						this.violations.size(), this.round, this.faults, this.journal.statistics(), this.workflowCount,
-						this.cluster.blockedPackets()));
+				"%d violations in %d rounds with %d faults; %s; %d workflows; %d packets blocked; %d new clusters%n"
+					.formatted(this.violations.size(), this.round, this.faults, this.journal.statistics(),
+							this.workflowCount, this.cluster.blockedPackets(), this.replacements));
 		if (!this.violations.isEmpty()) {
 			this.violations.forEach(this.journal::record);
 			this.violations.stream()

@@ -32,6 +32,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * accept appends through every node, no delivery may be outstanding, and every workflow
  * must have {@linkplain WorkflowHistory ended with the right result}.
  * <p>
+ * Only a {@link ClusterReplacement} may lose changes, and only those of {@code CLUSTER}
+ * processes.
+ * <p>
  * The seed determines the faults, but not the requests that are in flight when they
  * happen.
  *

@@ -5,8 +5,12 @@
 
 package io.processhub.history;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -123,6 +127,18 @@ final class Node {
 	List<Violation> awaitChanges() {
 		CompletableFuture.runAsync(this::reportCrash, this.lifecycle).join();
 		return List.copyOf(this.violations);
+	}
+
+	/**
+	 * Return the replacements of all members that this node has logged since a time.
+	 */
+	List<ClusterReplacement> replacementsSince(Instant time) throws IOException {
+		// This charset accepts a line that the node has only partly written
+		try (Stream<String> lines = Files.lines(this.log, StandardCharsets.ISO_8859_1)) {
+			return lines.flatMap((line) -> ClusterReplacement.parse(line).stream())
+				.filter((replacement) -> replacement.time().isAfter(time))
+				.toList();
+		}
 	}
 
 	private void reportCrash() {
