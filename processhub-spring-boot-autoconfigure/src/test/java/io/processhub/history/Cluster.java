@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,6 +47,8 @@ final class Cluster implements AutoCloseable {
 	private final SharedClasses current;
 
 	private final AtomicInteger starts = new AtomicInteger();
+
+	private final Map<Integer, String> names = new ConcurrentHashMap<>();
 
 	private final List<Node> nodes = new ArrayList<>();
 
@@ -96,9 +100,11 @@ final class Cluster implements AutoCloseable {
 	}
 
 	private List<String> setupArguments(int number) {
-		String name = "--processhub.node-name=" + Fault.nameOf(number);
+		String suffix = (this.settings.setup() == Setup.DATABASE) ? "-" + this.starts.incrementAndGet() : "";
+		this.names.put(number, Fault.nameOf(number) + suffix);
+		String name = "--processhub.node-name=" + this.names.get(number);
 		if (this.settings.setup() == Setup.DATABASE) {
-			return List.of(name + "-" + this.starts.incrementAndGet(), "--processhub.cluster.discovery=jdbc");
+			return List.of(name, "--processhub.cluster.discovery=jdbc");
 		}
 		String members = IntStream.rangeClosed(1, this.settings.nodes())
 			.mapToObj(Network::address)
@@ -111,6 +117,13 @@ final class Cluster implements AutoCloseable {
 
 	List<Node> nodes() {
 		return this.nodes;
+	}
+
+	/**
+	 * Return the name under which each node was last started.
+	 */
+	List<String> nodeNames() {
+		return List.copyOf(this.names.values());
 	}
 
 	DataSource dataSource() {

@@ -9,12 +9,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-import io.processhub.history.Fault.Block;
 import io.processhub.history.Fault.NetworkFault;
 import io.processhub.history.Fault.NodeFault;
 import io.processhub.history.FaultSchedule.Step;
@@ -32,7 +33,13 @@ record ClusterReplacement(Instant time, List<String> members) {
 	/**
 	 * The time in which a member must renew its heartbeat after a fault has ended.
 	 */
-	private static final Duration RECONNECT_TIME = Duration.ofSeconds(6);
+	private static final Duration RECONNECT_TIME = Duration.ofSeconds(5);
+
+	/**
+	 * The 12 seconds that a new node waits, less the time in which a healthy minority of
+	 * the members sends no heartbeat.
+	 */
+	private static final int SILENT_SECONDS = 8;
 
 	private static final Pattern WARNING = Pattern
 		.compile("^(\\S+) +WARN .* has formed a new cluster .* the members \\[([^]]+)]");
@@ -47,34 +54,46 @@ record ClusterReplacement(Instant time, List<String> members) {
 	}
 
 	/**
-	 * Return whether each member had ended, was paused or was cut off from the database.
+	 * Return whether each member had ended, was paused or was cut off from the database
+	 * for the whole time before the replacement.
 	 * @param start the start of the schedule
+	 * @param alive the names of the nodes that have not ended
 	 */
-	boolean isExplainedBy(List<Step> schedule, Instant start) {
+	boolean isExplainedBy(List<Step> schedule, Instant start, Collection<String> alive) {
+		return IntStream.rangeClosed(0, SILENT_SECONDS)
+			.mapToObj((seconds) -> faultsAt(this.time.minusSeconds(seconds), schedule, start))
+			.allMatch((faults) -> this.members.stream()
+				.allMatch((member) -> faults.stream().anyMatch((fault) -> silences(fault, member, alive))));
+	}
+
+	private static List<Fault> faultsAt(Instant time, List<Step> schedule, Instant start) {
 		List<Fault> faults = new ArrayList<>();
 		for (Step step : schedule) {
 			Instant due = start.plusSeconds(step.second());
-			boolean permanent = step.fault().type() == FaultType.KILL || step.fault().type() == FaultType.RESTART;
-			if (step.starts() && due.isBefore(this.time)) {
+			if (step.starts() && due.isBefore(time)) {
 				faults.add(step.fault());
 			}
-			else if (!step.starts() && !permanent && due.plus(RECONNECT_TIME).isBefore(this.time)) {
+			else if (!step.starts() && !endsNode(step.fault()) && due.plus(RECONNECT_TIME).isBefore(time)) {
 				faults.remove(step.fault());
 			}
 		}
-		return this.members.stream().allMatch((member) -> faults.stream().anyMatch((fault) -> silences(fault, member)));
+		return faults;
 	}
 
-	private static boolean silences(Fault fault, String member) {
+	private static boolean silences(Fault fault, String member, Collection<String> alive) {
 		if (fault instanceof NetworkFault network) {
-			// An outage for all nodes at once is no reason to replace the members
-			List<Block> toDatabase = network.blocks()
+			return network.blocks()
 				.stream()
-				.filter((block) -> block.to() == Fault.DATABASE_HOST)
-				.toList();
-			return toDatabase.size() == 1 && isOn(toDatabase.get(0).from(), member);
+				.anyMatch((block) -> block.to() == Fault.DATABASE_HOST && isOn(block.from(), member));
 		}
-		return fault instanceof NodeFault node && isOn(node.node(), member);
+		if (endsNode(fault) && alive.contains(member)) {
+			return false;
+		}
+		return fault instanceof NodeFault node && (node.node() == Fault.DATABASE_HOST || isOn(node.node(), member));
+	}
+
+	private static boolean endsNode(Fault fault) {
+		return fault.type() == FaultType.KILL || fault.type() == FaultType.RESTART;
 	}
 
 	private static boolean isOn(int host, String member) {

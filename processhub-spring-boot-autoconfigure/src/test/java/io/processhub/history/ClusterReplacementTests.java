@@ -35,8 +35,9 @@ class ClusterReplacementTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "PAUSE, 9, false", "PAUSE, 25, true", "PAUSE, 36, true", "PAUSE, 37, false", "KILL, 60, true" })
-	void faultOfAMemberExplainsAReplacementOnlyUntilThatMemberIsBack(FaultType type, int second, boolean explained) {
+	@CsvSource({ "PAUSE, 18, false", "PAUSE, 19, true", "PAUSE, 35, true", "PAUSE, 36, false", "KILL, 60, true" })
+	void faultOfAMemberExplainsAReplacementOnlyWhileTheListCanHaveExpired(FaultType type, int second,
+			boolean explained) {
 		assertThat(explains(new NodeFault(type, 1), second, "n1-1")).isEqualTo(explained);
 	}
 
@@ -51,17 +52,22 @@ class ClusterReplacementTests {
 	}
 
 	@Test
-	void outageForAllNodesExplainsNoReplacement() {
+	void killDoesNotExplainTheReplacementOfTheSuccessor() {
+		assertThat(explains(new NodeFault(FaultType.KILL, 1), 60, "n1-4")).isFalse();
+	}
+
+	@Test
+	void outageExplainsNoReplacementOnceTheMembersCanHaveReconnected() {
 		Fault outage = new NetworkFault(FaultType.DATABASE_OUTAGE,
 				List.of(new Block(1, Fault.DATABASE_HOST, Traffic.DROP_ALL),
 						new Block(2, Fault.DATABASE_HOST, Traffic.DROP_ALL)));
-		assertThat(explains(outage, 35, "n1-1")).isFalse();
-		assertThat(explains(new NodeFault(FaultType.DATABASE_CRASH, Fault.DATABASE_HOST), 35, "n1-1")).isFalse();
+		assertThat(explains(outage, 36, "n1-1")).isFalse();
+		assertThat(explains(new NodeFault(FaultType.DATABASE_CRASH, Fault.DATABASE_HOST), 36, "n1-1")).isFalse();
 	}
 
 	private static boolean explains(Fault fault, int second, String... members) {
-		return new ClusterReplacement(Instant.ofEpochSecond(second), List.of(members))
-			.isExplainedBy(List.of(new Step(10, true, fault), new Step(30, false, fault)), Instant.EPOCH);
+		return new ClusterReplacement(Instant.ofEpochSecond(second), List.of(members)).isExplainedBy(
+				List.of(new Step(10, true, fault), new Step(30, false, fault)), Instant.EPOCH, List.of("n1-4"));
 	}
 
 }

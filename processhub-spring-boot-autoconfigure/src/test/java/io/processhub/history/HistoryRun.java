@@ -62,9 +62,15 @@ final class HistoryRun {
 	private final List<Violation> violations = new ArrayList<>();
 
 	/**
-	 * The {@code CLUSTER} workloads that were active during a {@link ClusterReplacement}.
+	 * The {@code CLUSTER} workloads of this round, if the round had a
+	 * {@link ClusterReplacement}.
 	 */
 	private final Set<Workload> replaced = new HashSet<>();
+
+	/**
+	 * The losses that a replacement has caused, which the next round finds again.
+	 */
+	private final Set<Violation> acceptedLosses = new HashSet<>();
 
 	private List<Workload> previous = List.of();
 
@@ -167,7 +173,7 @@ final class HistoryRun {
 			this.previous.forEach((workload) -> Concurrently.map(workload.ids(),
 					(id) -> this.cluster.nodes().get(0).ask("stop", id)));
 			this.previous = workloads;
-			this.replaced.retainAll(workloads);
+			this.replaced.clear();
 			// The next round may kill other nodes, so the backups must be complete
 			awaitCompleteCluster();
 		}
@@ -177,7 +183,7 @@ final class HistoryRun {
 		for (Node node : this.cluster.nodes()) {
 			for (ClusterReplacement replacement : node.replacementsSince(start)) {
 				this.replacements++;
-				if (replacement.isExplainedBy(this.schedule, start)) {
+				if (replacement.isExplainedBy(this.schedule, start, this.cluster.nodeNames())) {
 					this.journal.event("%s has replaced the unresponsive members %s", node, replacement.members());
 					this.replaced.addAll(inMemory);
 				}
@@ -190,11 +196,13 @@ final class HistoryRun {
 	}
 
 	private List<Violation> check(Workload workload) {
-		boolean mayLoseState = this.replaced.contains(workload);
-		return workload.check()
-			.stream()
-			.filter((violation) -> !mayLoseState || violation.kind() != Violation.Kind.LOST)
-			.toList();
+		List<Violation> found = workload.check();
+		if (this.replaced.contains(workload)) {
+			found.stream()
+				.filter((violation) -> violation.kind() == Violation.Kind.LOST)
+				.forEach(this.acceptedLosses::add);
+		}
+		return found.stream().filter((violation) -> !this.acceptedLosses.contains(violation)).toList();
 	}
 
 	private List<Workload> createClusterWorkloads(String suffix) {
