@@ -687,6 +687,21 @@ public final class ProcessSupervisor {
 		return supportsPassivation(id) ? fenceUnlessStopped(instance) : stop(instance, StopReason.STOPPED);
 	}
 
+	/**
+	 * Stop instances because they may have been replaced.
+	 * @param filter tests the id and the type of each process
+	 * @return completes when the instances have stopped
+	 */
+	public CompletionStage<Void> fence(BiPredicate<String, ProcessType> filter) {
+		Map<String, Long> epochs = new HashMap<>();
+		for (Cell cell : this.context.cells.values()) {
+			if (filter.test(cell.id, cell.type())) {
+				epochs.put(cell.id, cell.epoch());
+			}
+		}
+		return stop(epochs, StopReason.FENCED);
+	}
+
 	private boolean supportsPassivation(String id) {
 		Cell cell = this.context.cells.get(id);
 		return cell != null && cell.type().idle(id) != null;

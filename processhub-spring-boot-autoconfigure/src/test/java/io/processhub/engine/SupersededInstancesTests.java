@@ -16,6 +16,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slots;
 import io.processhub.engine.rows.SupersededInstances;
+import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredProcess;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
@@ -56,6 +57,16 @@ class SupersededInstancesTests {
 	void idleInstanceRestartsFromItsRowAfterTheNextScan() {
 		long epoch = takeRowElsewhere();
 		this.cluster.advance(Duration.ofSeconds(310));
+		assertRestartedAbove(epoch);
+	}
+
+	@Test
+	void idleInstanceRestartsAfterTheNextScanIfItsSuccessorWasPassivated() {
+		long epoch = takeRowElsewhere();
+		assertThat(this.cluster.store.sleep(HUB, List.of(new SleepRequest(this.id, epoch, null))))
+			.containsExactly(true);
+		this.cluster.advance(Duration.ofSeconds(310));
+		assertThat(this.cluster.made).isEqualTo(2);
 		assertRestartedAbove(epoch);
 	}
 

@@ -295,6 +295,7 @@ public final class Recovery {
 
 	private void resume(boolean startedOver, String as) {
 		List<Runnable> tasks;
+		boolean removedWhilePaused;
 		synchronized (this) {
 			if (!this.member.equals(this.membership.local())) {
 				// membersChanged() is about to start the recovery from a merge
@@ -304,10 +305,14 @@ public final class Recovery {
 				this.rejoining.trigger();
 				return;
 			}
+			removedWhilePaused = this.merged && this.stalled;
 			this.merged = false;
 			this.stalled = false;
 			tasks = this.deferred;
 			this.deferred = new ArrayList<>();
+		}
+		if (removedWhilePaused) {
+			restartPassivatableProcesses();
 		}
 		this.supervisor.recover(this::isOutdated);
 		remember(this.nodes.cluster());
@@ -317,6 +322,15 @@ public final class Recovery {
 			this.rejoin.restoreOrphans();
 			RESYNC_DELAYS.forEach((delay) -> this.context.later(delay, this::resync));
 		}
+	}
+
+	/**
+	 * Restart the stored processes that support passivation from their rows. Another node
+	 * may have changed and then passivated such a process, which leaves no record in the
+	 * directory that would show the local instance to be outdated.
+	 */
+	private void restartPassivatableProcesses() {
+		this.supervisor.fence((id, type) -> type.isStored() && type.idle(id) != null).thenRun(this.trigger::sweep);
 	}
 
 	/**

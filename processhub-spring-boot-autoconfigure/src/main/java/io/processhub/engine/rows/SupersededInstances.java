@@ -24,6 +24,7 @@ import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.registry.Registry;
+import io.processhub.store.ProcessStore;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.Backoff;
@@ -122,13 +123,25 @@ public final class SupersededInstances {
 		if (taken.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
-		return this.store.attempt((store) -> store.runningEpochs(this.context.hubId(), taken.keySet()))
+		return this.store.attempt((store) -> readEpochs(store, taken.keySet()))
 			.thenAccept((rows) -> rows.forEach((id, epoch) -> compare(id, taken.getOrDefault(id, epoch), epoch)))
 			.exceptionallyCompose((failure) -> {
 				this.pending.addAll(taken.keySet());
 				return this.context.retry(BACKOFF, () -> CompletableFuture.completedStage(null));
 			})
 			.thenRun(this.checks::trigger);
+	}
+
+	/**
+	 * Read the epochs of rows, including those that their new owner has passivated.
+	 */
+	private Map<String, Long> readEpochs(ProcessStore store, Set<String> ids) {
+		Map<String, Long> epochs = new HashMap<>(store.runningEpochs(this.context.hubId(), ids));
+		List<String> others = ids.stream().filter((id) -> !epochs.containsKey(id)).toList();
+		if (!others.isEmpty()) {
+			store.asleep(this.context.hubId(), others).forEach((row) -> epochs.put(row.id(), row.epoch()));
+		}
+		return epochs;
 	}
 
 	private void compare(String id, long takenEpoch, long rowEpoch) {
