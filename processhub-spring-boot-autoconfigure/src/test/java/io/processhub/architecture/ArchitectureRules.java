@@ -107,7 +107,7 @@ final class ArchitectureRules {
 			// Access to the serialization service and its Compact schemas
 			"CompactValueReader", "ConfiguredTypes", "InstanceSerialization", "SharedSchemas",
 			// Recovery from stalled joins, elections, merges and promotions
-			"JoinGuard", "MastershipWatchdog", "MemberRejoin", "MergePrecheck", "PromotionGuard",
+			"ClusterStateRepair", "JoinGuard", "MastershipWatchdog", "MemberRejoin", "MergePrecheck", "PromotionGuard",
 			// A join that never founds a second cluster
 			"NodeTableJoiner",
 			// TLS in the open-source edition

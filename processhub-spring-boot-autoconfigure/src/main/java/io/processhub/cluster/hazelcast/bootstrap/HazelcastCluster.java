@@ -21,6 +21,7 @@ import io.processhub.cluster.direct.DirectSettings;
 import io.processhub.cluster.direct.FallbackMessaging;
 import io.processhub.cluster.hazelcast.HubObjects;
 import io.processhub.cluster.hazelcast.MapDirectory;
+import io.processhub.cluster.hazelcast.discovery.MastershipWatchdog;
 import io.processhub.cluster.hazelcast.discovery.OpenPortDiscovery;
 import io.processhub.cluster.hazelcast.membership.InstanceMembership;
 import io.processhub.cluster.hazelcast.membership.PromotionGuard;
@@ -119,6 +120,7 @@ public final class HazelcastCluster implements AutoCloseable {
 
 	private HazelcastClusterPorts createPorts(String hubId) {
 		OpenPortDiscovery.attach(this.instance);
+		MastershipWatchdog.start(this.instance);
 		PromotionGuard.install(this.instance.getCluster());
 		CompletionThreads.reuse();
 		HubObjects.configure(this.instance.getConfig(), hubId);

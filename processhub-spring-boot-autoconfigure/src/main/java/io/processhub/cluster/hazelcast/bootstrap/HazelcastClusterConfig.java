@@ -33,6 +33,7 @@ import io.processhub.cluster.hazelcast.MemberAddresses;
 import io.processhub.cluster.hazelcast.discovery.JoinGuard;
 import io.processhub.cluster.hazelcast.discovery.KubernetesAccess;
 import io.processhub.cluster.hazelcast.discovery.KubernetesDiscovery;
+import io.processhub.cluster.hazelcast.discovery.MastershipWatchdog;
 import io.processhub.cluster.hazelcast.discovery.MemberPortCheck;
 import io.processhub.cluster.hazelcast.discovery.NodeTableDiscovery;
 import io.processhub.cluster.hazelcast.discovery.OpenPortDiscovery;
@@ -198,6 +199,7 @@ public final class HazelcastClusterConfig {
 		else if (settings.discovery() == Discovery.KUBERNETES) {
 			discover(config, KubernetesDiscovery.create(config, settings));
 		}
+		MastershipWatchdog.enable(config);
 		config.setProperty("hazelcast.wait.seconds.before.join", "0");
 		config.setProperty("hazelcast.graceful.shutdown.max.wait", "30");
 	}
@@ -305,8 +307,6 @@ public final class HazelcastClusterConfig {
 	 * <p>
 	 * They should not last much longer, because they can delay a split-brain merge. A
 	 * member starts a merge only after all operations of its previous merge have ended.
-	 * Such an operation uses up all its retries if its target has left while the cluster
-	 * was in the {@code FROZEN} state.
 	 */
 	private static long retries(Duration maxNoHeartbeat) {
 		return Math.max(MIN_RETRY_TIME.toMillis(), 3 * maxNoHeartbeat.toMillis()) / RETRY_DELAY.toMillis();

@@ -10,8 +10,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 import com.hazelcast.cluster.Address;
-import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.Member;
+import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
 import com.hazelcast.spi.impl.NodeEngine;
@@ -32,9 +33,10 @@ import org.jspecify.annotations.Nullable;
  * The watchdog triggers the check by suspecting the unresponsive master again.
  * <p>
  * The watchdog also informs the partition service when a merge has left the member alone,
- * because that service would wait for the former master.
+ * because that service would wait for the former master. Finally, the watchdog runs the
+ * {@link ClusterStateRepair}.
  */
-final class MastershipWatchdog {
+public final class MastershipWatchdog {
 
 	private static final Log logger = LogFactory.getLog(MastershipWatchdog.class);
 
@@ -44,7 +46,14 @@ final class MastershipWatchdog {
 	 */
 	private static final int SILENT_CHECKS = 2;
 
+	/**
+	 * The key in Hazelcast's user context that is present until the watchdog starts.
+	 */
+	private static final String REQUESTED = "processhub.watchdog";
+
 	private final ClusterServiceImpl cluster;
+
+	private final ClusterStateRepair stateRepair;
 
 	private @Nullable Heartbeat last;
 
@@ -52,13 +61,23 @@ final class MastershipWatchdog {
 
 	private MastershipWatchdog(ClusterServiceImpl cluster) {
 		this.cluster = cluster;
+		this.stateRepair = new ClusterStateRepair(cluster);
 	}
 
 	/**
-	 * Watch the master of a member until the member shuts down.
+	 * Request a watchdog for the member that starts from the given configuration.
 	 */
-	static void start(Cluster cluster) {
-		if (cluster instanceof ClusterServiceImpl service) {
+	public static void enable(Config config) {
+		config.getUserContext().put(REQUESTED, true);
+	}
+
+	/**
+	 * Watch a member until it shuts down. Has no effect if the member is already watched,
+	 * or if its configuration has not requested a watchdog.
+	 */
+	public static void start(HazelcastInstance instance) {
+		if (instance.getUserContext().remove(REQUESTED) != null
+				&& instance.getCluster() instanceof ClusterServiceImpl service) {
 			new MastershipWatchdog(service).checkLater();
 		}
 	}
@@ -78,6 +97,7 @@ final class MastershipWatchdog {
 		try {
 			checkHeartbeats();
 			checkPartitionService();
+			this.stateRepair.check();
 		}
 		catch (RuntimeException | LinkageError ex) {
 			logger.debug("Could not check the master", ex);

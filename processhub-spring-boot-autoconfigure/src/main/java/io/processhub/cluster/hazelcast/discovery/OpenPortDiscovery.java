@@ -113,8 +113,7 @@ public final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 
 	/**
 	 * Attach a running member to its discovery, so that the discovery can skip the
-	 * addresses of current members. Also installs a {@link MergePrecheck} and starts a
-	 * {@link MastershipWatchdog} for the member.
+	 * addresses of current members. Also installs a {@link MergePrecheck} for the member.
 	 */
 	public static void attach(HazelcastInstance instance) {
 		Config config = instance.getConfig();
@@ -124,7 +123,6 @@ public final class OpenPortDiscovery implements DiscoveryStrategyFactory {
 			discovery.prechecks.put(local, new MergePrecheck(cluster));
 			if (discovery.clusters.put(local, cluster) == null) {
 				discovery.warnIfAlone(local, cluster, config.getClusterName());
-				MastershipWatchdog.start(cluster);
 			}
 		}
 	}
