@@ -339,6 +339,9 @@ final class HubParts {
 	HubParts(HubNode localNode, HubEngineSettings settings, HubEngineStrategies strategies, HubEnginePorts ports,
 			Map<String, ProcessType> declaredTypes, HookDispatcher hooks,
 			@Nullable Consumer<MessageSerializationException> verifier, Runnable onQuorumRestored) {
+		// Read the member id before any component does, so that the recovery detects a
+		// merge that begins while the components are being created
+		String initialMember = ports.membership().local();
 		Map<String, ProcessType> types = typesForHub(declaredTypes);
 		this.settings = settings;
 		this.strategies = strategies;
@@ -355,7 +358,7 @@ final class HubParts {
 		ports.codec().declare(DeclaredClasses.of(types.values(), List.of()));
 		PayloadCodec codec = ports.codec().withHandles(new RoutedHandles(settings.hubId(), this::sender));
 		PayloadSerializer payloads = new PayloadSerializer(settings.hubId(), codec);
-		this.directory = new DirectoryClient(ports.directory(), this.registry, ports.membership());
+		this.directory = new DirectoryClient(ports.directory(), this.registry, ports.membership(), initialMember);
 		this.requests = new Requests(this.context, ports.membership(), ports.messaging(), ports.broadcast());
 		this.supervisor = new ProcessSupervisor(settings.hubId(), localNode, settings.supervisor(), codec,
 				this.context.scheduler(), ports.workers(), ports.loopThreads(), ports.random(), this::reference,
@@ -536,7 +539,7 @@ final class HubParts {
 		this.merger = new StateMerger(this.context, this.registry, this.supervisor, this.sender, readiness, rejoin,
 				this.replicated, ports.workers());
 		this.recovery = new Recovery(this.context, this.registry, this.synchronizer, rejoin, this.nodes,
-				this.supervisor, ports.membership(), readiness, this.trigger);
+				this.supervisor, ports.membership(), initialMember, readiness, this.trigger);
 		this.quorum = new QuorumGuard(this.context, this.nodes, this.supervisor, this.router, this.trigger,
 				onQuorumRestored);
 		this.saver = new PeriodicCheckpointer(this.context, this.directory, this.nodes, this.supervisor, readiness,

@@ -56,6 +56,12 @@ final class NodeSession {
 
 	private static final Duration SAFETY_TIMEOUT = Duration.ofSeconds(10);
 
+	/**
+	 * How long the startup waits for the recovery from a merge. The member must first
+	 * join the other cluster, which can include the detection of a failed member.
+	 */
+	private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(1);
+
 	private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
 
 	private static final int STARTUP_RETRIES = 10;
@@ -144,7 +150,8 @@ final class NodeSession {
 	CompletionStage<Void> join(boolean taking) {
 		long from = this.hub.context.now();
 		this.taking = taking;
-		this.hub.nodes.refresh();
+		// The members may have changed before the listener was registered
+		membersChanged();
 		if (this.hub.strategies.partitionTolerance().demandsQuorum()) {
 			scheduleHeartbeat(this.hub.ports.membership().heartbeatInterval());
 		}
@@ -270,7 +277,7 @@ final class NodeSession {
 				return CompletableFuture.completedStage(done);
 			}
 			if (this.hub.recovery.isInProgress()) {
-				return this.hub.recovery.whenViewCurrent(SAFETY_TIMEOUT)
+				return this.hub.recovery.whenViewCurrent(RECOVERY_TIMEOUT)
 					.thenCompose((certain) -> withRetries(step, retries));
 			}
 			if (retries == 0 || this.status != Status.JOINING) {
@@ -478,6 +485,7 @@ final class NodeSession {
 	void close() {
 		this.hub.membershipLog.close();
 		this.status = Status.DOWN;
+		this.hub.recovery.close();
 		this.joined = false;
 		this.hub.reconciler.stop();
 		this.hub.supervisor.stopPauseDetection();

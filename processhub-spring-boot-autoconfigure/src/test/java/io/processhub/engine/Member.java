@@ -78,6 +78,12 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	boolean dead;
 
 	/**
+	 * Called whenever the hub is about to read the name of this member.
+	 */
+	Runnable beforeNameRead = () -> {
+	};
+
+	/**
 	 * Whether it sees no other member.
 	 */
 	boolean alone;
@@ -168,6 +174,7 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 
 	@Override
 	public String local() {
+		this.beforeNameRead.run();
 		return this.name;
 	}
 

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,6 +40,7 @@ import io.processhub.ProcessState;
 import io.processhub.RestartPolicy;
 import io.processhub.annotation.Durability;
 import io.processhub.cluster.Lane;
+import io.processhub.cluster.MemberListRow;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slot;
@@ -73,6 +75,7 @@ import io.processhub.strategy.migration.ColdSwap;
 import io.processhub.strategy.partition.Divergence;
 import io.processhub.strategy.redundancy.Singularity;
 import io.processhub.strategy.synchronization.PubSub;
+import io.processhub.supervisor.CommitFaults;
 import io.processhub.supervisor.SupervisorSettings;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
@@ -103,6 +106,8 @@ final class TestCluster {
 	final QueueingExecutor executor = new QueueingExecutor();
 
 	final RowLocks locks = new RowLocks();
+
+	private final MemberListRow memberList = new MemberListRow(this.scheduler::currentTimeMillis);
 
 	PayloadCodec codec = new ReferenceCodec();
 
@@ -520,19 +525,24 @@ final class TestCluster {
 	HubEngine engine(Member member) {
 		HubEnginePorts ports = new HubEnginePorts(member, member, member, member, this.codec, this.scheduler,
 				member::work, this.executor, Thread::new, new Random(member.name.hashCode()), member, this.monitor,
-				this.observations, Propagation.NONE, member::work,
-				new HubEngineStore(this.locks.guard(this.store), (task) -> this.executor.execute(() -> {
-					if (!member.dead) {
-						this.storeClient = member;
-						task.run();
-					}
-				}), this.messages), member.memory);
+				this.observations, Propagation.NONE, member::work, storeOf(member), member.memory);
 		Map<String, ProcessType> types = new LinkedHashMap<>();
 		this.types.apply(member.name).forEach((name) -> types.put(name, this.typeChange.apply(type(member, name))));
 		return new HubEngine(this.settingsChange.apply(settings(member)),
 				new HubEngineStrategies(this.distribution.get(), this.redundancy, this.migration, this.synchronization,
 						this.partitionTolerance),
 				ports, types);
+	}
+
+	private HubEngineStore storeOf(Member member) {
+		Executor requests = (task) -> this.executor.execute(() -> {
+			if (!member.dead) {
+				this.storeClient = member;
+				task.run();
+			}
+		});
+		return new HubEngineStore(this.locks.guard(this.store), requests, this.messages, requests, CommitFaults.NONE,
+				this.memberList.through((request) -> requests.execute(() -> request.execute().run())));
 	}
 
 	private ProcessType type(Member member, String name) {

@@ -92,6 +92,8 @@ public final class Recovery {
 
 	private boolean stalled;
 
+	private volatile boolean closed;
+
 	private long stalledSince;
 
 	/**
@@ -108,7 +110,8 @@ public final class Recovery {
 	private List<Runnable> deferred = new ArrayList<>();
 
 	public Recovery(HubContext context, Registry registry, Synchronizer synchronizer, Rejoin rejoin, Nodes nodes,
-			ProcessSupervisor supervisor, Membership membership, NodeReadiness readiness, ReconcileTrigger trigger) {
+			ProcessSupervisor supervisor, Membership membership, String initialMember, NodeReadiness readiness,
+			ReconcileTrigger trigger) {
 		this.context = context;
 		this.registry = registry;
 		this.synchronizer = synchronizer;
@@ -118,7 +121,7 @@ public final class Recovery {
 		this.membership = membership;
 		this.readiness = readiness;
 		this.trigger = trigger;
-		this.member = membership.local();
+		this.member = initialMember;
 		this.rejoining = new CoalescingTask(context.background(), "Recovery of hub '" + context.hubId() + "'",
 				this::rejoin);
 	}
@@ -217,6 +220,13 @@ public final class Recovery {
 		this.rejoining.trigger();
 	}
 
+	/**
+	 * Stop retrying a recovery, because the hub has stopped on this node.
+	 */
+	public void close() {
+		this.closed = true;
+	}
+
 	private CompletionStage<Void> rejoin() {
 		boolean startingOver;
 		String current;
@@ -234,13 +244,19 @@ public final class Recovery {
 		}
 		return back.handle((known, failure) -> {
 			if (failure != null || !known) {
-				this.context.scheduler().schedule(this.context.delay(BACKOFF), this.rejoining::trigger);
+				this.context.scheduler().schedule(this.context.delay(BACKOFF), this::retry);
 			}
 			else {
 				resume(startingOver, current);
 			}
 			return null;
 		});
+	}
+
+	private void retry() {
+		if (!this.closed) {
+			this.rejoining.trigger();
+		}
 	}
 
 	private CompletionStage<Boolean> reloadAfterMerge() {

@@ -49,11 +49,11 @@ public final class DirectoryClient {
 
 	private volatile int generation;
 
-	public DirectoryClient(Directory directory, Registry registry, Membership membership) {
+	public DirectoryClient(Directory directory, Registry registry, Membership membership, String initialMember) {
 		this.directory = directory;
 		this.registry = registry;
 		this.membership = membership;
-		this.memberIdAtLastLoad = membership.local();
+		this.memberIdAtLastLoad = initialMember;
 	}
 
 	/**
