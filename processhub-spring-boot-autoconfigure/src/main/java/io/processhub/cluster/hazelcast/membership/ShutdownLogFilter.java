@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.Member;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the warnings with which one Hazelcast member reports the loss of another
@@ -22,11 +24,16 @@ import com.hazelcast.cluster.Member;
 public final class ShutdownLogFilter {
 
 	/**
-	 * Matches the warnings about a response whose invocation has ended or whose caller
-	 * has left, and captures the address of the other member.
+	 * Match the warnings about a response or a partition update that was in flight when
+	 * its sender or its receiver left. Hazelcast ignores such a message. Each pattern
+	 * captures the address of the other member.
 	 */
-	private static final Pattern LATE_RESPONSE = Pattern
-		.compile("(?:No Invocation found for .* sent from|Cannot send response: .*? to) (\\[\\S+]:\\d+)");
+	private static final List<Pattern> LATE_MESSAGES = Stream
+		.of("No Invocation found for .* sent from %s", "Cannot send response: .*? to %s", "Received .* => Sender: %s!",
+				" from %s\\. Ignoring incoming state!",
+				", caller: %s, partitionId: -1, operation: com\\.hazelcast\\.internal\\.partition\\.")
+		.map((warning) -> Pattern.compile(warning.formatted("(\\[\\S+]:\\d+)")))
+		.toList();
 
 	private static final int MAX_SHUTDOWNS = 256;
 
@@ -51,15 +58,16 @@ public final class ShutdownLogFilter {
 			// its response
 			return this.shuttingDown && warning.contains("HazelcastInstanceNotActiveException");
 		}
-		if (this.shuttingDown && LATE_RESPONSE.matcher(warning).find()) {
+		String peer = peerOfLateMessage(warning);
+		if (this.shuttingDown && peer != null) {
 			return true;
 		}
-		return this.shutdowns.stream().anyMatch((shutdown) -> isCausedBy(shutdown, warning));
+		return this.shutdowns.stream().anyMatch((shutdown) -> isCausedBy(shutdown, warning, peer));
 	}
 
-	private boolean isCausedBy(Shutdown shutdown, String warning) {
+	private boolean isCausedBy(Shutdown shutdown, String warning, @Nullable String peer) {
 		if (warning.contains("Removing connection to endpoint " + shutdown.address() + " ")
-				|| isLatePartitionUpdate(warning, shutdown.address()) || isLateResponse(warning, shutdown.address())) {
+				|| shutdown.address().toString().equals(peer)) {
 			// These warnings have only the address, which a restarted node may have
 			// reused
 			return shutdown.cluster()
@@ -77,18 +85,15 @@ public final class ShutdownLogFilter {
 	}
 
 	/**
-	 * Return whether a warning reports a partition update that a master has sent just
-	 * before it left. Hazelcast ignores such an update.
+	 * Return the address of the other member if a warning reports a late message.
 	 */
-	private static boolean isLatePartitionUpdate(String warning, Address sender) {
-		return (warning.contains("Received ") && warning.contains(" => Sender: " + sender + "!"))
-				|| warning.contains(" from " + sender + ". Ignoring incoming state!") || warning.contains(
-						", caller: " + sender + ", partitionId: -1, operation: com.hazelcast.internal.partition.");
-	}
-
-	private static boolean isLateResponse(String warning, Address member) {
-		Matcher matcher = LATE_RESPONSE.matcher(warning);
-		return matcher.find() && matcher.group(1).equals(member.toString());
+	private static @Nullable String peerOfLateMessage(String warning) {
+		return LATE_MESSAGES.stream()
+			.map((pattern) -> pattern.matcher(warning))
+			.filter(Matcher::find)
+			.map((matcher) -> matcher.group(1))
+			.findFirst()
+			.orElse(null);
 	}
 
 	private record Shutdown(Cluster cluster, String uuid, Address address) {

@@ -83,27 +83,18 @@ class ShutdownLogFilterTests {
 		HazelcastInstance master = start(this.members.config());
 		HazelcastInstance second = start(this.members.config());
 		this.members.awaitBackups();
-		Address address = master.getCluster().getLocalMember().getAddress();
-		ILogger partitions = second.getLoggingService()
-			.getLogger("com.hazelcast.internal.partition.InternalPartitionService");
-		ILogger invocations = master.getLoggingService()
-			.getLogger("com.hazelcast.spi.impl.operationservice.impl.Invocation");
+		Address leavingAddress = master.getCluster().getLocalMember().getAddress();
+		ILogger leaving = master.getLoggingService().getLogger(this.hazelcast.getName());
+		ILogger remaining = second.getLoggingService().getLogger(this.hazelcast.getName());
 		// Hazelcast logs these messages only in rare races, which a test cannot force
 		Runnable logRaces = () -> {
-			partitions.warning("Received completed migrations => Sender: " + address + "!");
-			partitions.severe("Received partition table update => Sender: " + address + "!");
-			partitions.warning("completed migrations from " + address + ". Ignoring incoming state! ");
-			partitions.warning("No Invocation found for normal response with callId=7 sent from " + address);
-			partitions.warning("Cannot send response: true to " + address + ". PublishCompletedMigrationsOperation");
-			invocations.warning("No Invocation found for normal response with callId=8 sent from "
-					+ second.getCluster().getLocalMember().getAddress());
-			partitions.warning("Not Member! this: [127.0.0.1]:1, caller: " + address
-					+ ", partitionId: -1, operation: com.hazelcast.internal.partition.operation.PartitionStateOperation");
-			invocations.warning("Future.complete(Object) on completed future. HazelcastInstanceNotActiveException");
+			logLateMessages(remaining, leavingAddress);
+			logLateMessages(leaving, second.getCluster().getLocalMember().getAddress());
+			leaving.warning("Future.complete(Object) on completed future. HazelcastInstanceNotActiveException");
 		};
 		List.of(master, second).forEach(this::collectWarnings);
 		logRaces.run();
-		assertThat(this.warnings).hasSize(8);
+		assertThat(this.warnings).hasSize(13);
 
 		this.warnings.clear();
 		shutDown(master);
@@ -138,6 +129,17 @@ class ShutdownLogFilterTests {
 			application(2).run((third) -> assertThatDepartureIsNotWarnedOf(third, second));
 		}));
 		assertThat(this.warnings).isEmpty();
+	}
+
+	private static void logLateMessages(ILogger logger, Address peer) {
+		logger.warning(
+				"Received completed migrations, but its sender doesn't seem to be master! => Sender: " + peer + "!");
+		logger.severe("Received partition table update => Sender: " + peer + "!");
+		logger.warning("completed migrations from " + peer + ". Ignoring incoming state! ");
+		logger.warning("No Invocation found for normal response with callId=7 sent from " + peer);
+		logger.warning("Cannot send response: true to " + peer + ". PublishCompletedMigrationsOperation");
+		logger.warning("Not Member! this: [127.0.0.1]:1, caller: " + peer
+				+ ", partitionId: -1, operation: com.hazelcast.internal.partition.operation.PartitionStateOperation");
 	}
 
 	private ApplicationContextRunner application(int index) {
