@@ -59,6 +59,15 @@ class MergeDirectionTests {
 		assertThat(winnerJoined).containsExactlyInAnyOrder(true, false);
 	}
 
+	@ParameterizedTest(name = "{0}, {1} nodes")
+	@CsvSource({ "AUTO, 2", "NONE, 2", "AUTO, 4" })
+	void changesSinceTheFailoverSurviveIfTheLosersCrashDuringTheMerge(Durability durability, int nodes) {
+		Set<Boolean> winnerJoined = Seeds.of(4)
+			.mapToObj((seed) -> new Scenario(seed, new StoreQuorumPlan(durability, nodes), nodes).crashAndCount())
+			.collect(Collectors.toSet());
+		assertThat(winnerJoined).containsExactlyInAnyOrder(true, false);
+	}
+
 	@ParameterizedTest(name = "{0} nodes, without the type: {1}")
 	@CsvSource({ "2, none", "4, none", "4, n[13]", "4, n[24]" })
 	void startDuringTheMergeDoesNotDuplicateAProcessOfTheWinner(int nodes, String withoutType) {
@@ -103,6 +112,28 @@ class MergeDirectionTests {
 				winner.hub().drain(winner.name());
 			}
 			return heal(winner, this::count);
+		}
+
+		boolean crashAndCount() {
+			start(this.cluster.members().get(0));
+			SimulatedMember winner = split();
+			String memberId = winner.local();
+			List<SimulatedMember> losers = this.cluster.members();
+			losers.removeAll(winner.side().members());
+			count(winner);
+			this.cluster.world().runUntil(this.cluster::isMerging, Duration.ofSeconds(10));
+			// The directory migrates, but the hubs exchange no messages
+			this.cluster.network().loss(1);
+			advance(700);
+			losers.forEach(this.cluster::crash);
+			this.cluster.network().loss(0);
+			advance(20_000);
+			count(winner);
+			advance(2000);
+			this.counts.forEach((id, replies) -> assertThat(replies).as("counts of %s with seed %d", id, this.seed)
+				.map((reply) -> reply.getNow(0L))
+				.containsExactly(1L, 2L));
+			return !winner.local().equals(memberId);
 		}
 
 		boolean startAndCount(String withoutType) {

@@ -79,6 +79,12 @@ class StoreQuorumSimulationTests {
 	}
 
 	@Test
+	void stateOfTheWinnerSurvivesAPartitionRightAfterTheMerge() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.AUTO, 2);
+		assertThat(SimulationRun.of(plan.course(1798798592), plan).failure()).isNull();
+	}
+
+	@Test
 	void callIsAppliedOnceIfItsHandlerOvertakesTheCaller() {
 		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 3) {
 

@@ -7,6 +7,7 @@ package io.processhub.engine.view;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,13 @@ public final class MemberListQuorum {
 	private final Duration expiry;
 
 	private final Set<String> left = new HashSet<>();
+
+	/**
+	 * The last known member id of each listed or reachable node, by node id.
+	 */
+	private final Map<String, String> memberIds = new HashMap<>();
+
+	private Set<String> memberIdsBeforeMerge = Set.of();
 
 	private MemberList list = MemberList.NONE;
 
@@ -139,6 +147,7 @@ public final class MemberListQuorum {
 			.filter((node) -> !silent.contains(node))
 			.map(HubNode::id)
 			.collect(Collectors.toSet());
+		this.reachable.forEach((node) -> this.memberIds.compute(node, (id, known) -> cluster.member(id)));
 		this.adopting |= !cluster.sharedSettings().usesMemberList();
 		this.previousStrategyHasQuorum |= othersHaveQuorum;
 		MemberListView view = publish();
@@ -212,6 +221,7 @@ public final class MemberListQuorum {
 		this.list.members().keySet().forEach((member) -> relevant.add(member.id()));
 		this.list.inSync().forEach((node) -> relevant.add(node.id()));
 		this.left.retainAll(relevant);
+		this.memberIds.keySet().retainAll(relevant);
 		publish();
 	}
 
@@ -229,6 +239,7 @@ public final class MemberListQuorum {
 		if (!current.equals(this.member)) {
 			this.member = current;
 			this.listBeforeMerge = this.list;
+			this.memberIdsBeforeMerge = Set.copyOf(this.memberIds.values());
 			this.renewedBeforeMerge = this.renewedAt;
 			this.mergedAt = this.clock.nanoTime();
 		}
@@ -249,6 +260,21 @@ public final class MemberListQuorum {
 				&& this.clock.nanoTime() - this.renewedBeforeMerge < MIN_EXPIRY.toNanos();
 		return (!this.adopting && since != null && (recent || since.equals(this.list.members().get(this.local))))
 				? before.keySet().stream().map(HubNode::id).collect(Collectors.toSet()) : Set.of();
+	}
+
+	/**
+	 * Return whether this node has remained a member since its last merge, and all other
+	 * remaining members of that time have merged too. The side that they have joined then
+	 * had none of these members.
+	 */
+	synchronized boolean haveAllMembersMerged() {
+		detectMerge();
+		Map<HubNode, Long> remaining = new HashMap<>(this.listBeforeMerge.members());
+		remaining.entrySet().retainAll(this.list.members().entrySet());
+		return remaining.remove(this.local) != null && remaining.keySet()
+			.stream()
+			.map((node) -> this.memberIds.get(node.id()))
+			.allMatch((id) -> id != null && !this.memberIdsBeforeMerge.contains(id));
 	}
 
 	/**

@@ -177,10 +177,13 @@ public final class MemberListUpdater {
 			}
 			Cluster cluster = this.nodes.cluster();
 			boolean allReplied = cluster.complete() && !replies.isEmpty() && replies.size() >= cluster.others().size();
-			return (allReplied || this.context.now() - deadline >= 0)
-					? CompletableFuture
-						.completedStage(replies.stream().anyMatch((reply) -> !side.contains(reply.node().id())))
-					: this.context.after(RETRY_DELAY, () -> hasWonPartition(deadline));
+			if (!allReplied && this.context.now() - deadline < 0) {
+				return this.context.after(RETRY_DELAY, () -> hasWonPartition(deadline));
+			}
+			// The excluded nodes can fail before they reply, and leave their directory
+			// behind
+			return CompletableFuture.completedStage(this.quorum.haveAllMembersMerged()
+					|| replies.stream().anyMatch((reply) -> !side.contains(reply.node().id())));
 		});
 	}
 
