@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Requests;
@@ -186,9 +187,11 @@ public final class ReplicatedStates {
 			}
 			ended.add(acquisition.activation());
 			try {
-				ready.add(acquisition.result().join());
+				Activation acquired = acquisition.result().join();
+				this.leases.checkNotMoved(acquired);
+				ready.add(acquired);
 			}
-			catch (CompletionException ex) {
+			catch (CompletionException | ProcessUnavailableException ex) {
 				String id = acquisition.activation().spec().id();
 				failures.put(id, FailureCode.unwrap(ex));
 				listener.finished(id, FailureCode.unwrap(ex));

@@ -166,6 +166,21 @@ final class StateLeases {
 	}
 
 	/**
+	 * Check that a process has not moved while its activation waited for the rest of a
+	 * batch. The instance would otherwise start with an outdated state, and run until it
+	 * is fenced.
+	 * @throws ProcessUnavailableException if the process is assigned to another node
+	 */
+	void checkNotMoved(Activation activation) {
+		String id = activation.spec().id();
+		ProcessRecord record = this.registry.get(id);
+		if (record != null && !record.node().equals(this.context.node().id())
+				&& !this.fence.supervisor().contains(id)) {
+			throw unavailable(id, "it was moved");
+		}
+	}
+
+	/**
 	 * Finish an {@link #acquire}, once the activation has been passed to the supervisor
 	 * or has failed. The lease is dropped if it could not be acquired.
 	 */
