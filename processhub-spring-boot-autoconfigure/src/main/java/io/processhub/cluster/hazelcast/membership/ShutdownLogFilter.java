@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 public final class ShutdownLogFilter {
 
 	/**
-	 * Match the warnings about a response or a partition update that was in flight when
-	 * its sender or its receiver left. Hazelcast ignores such a message. Each pattern
-	 * captures the address of the other member.
+	 * Match the warnings about a request or a response that was in flight when its sender
+	 * or its receiver left. Hazelcast ignores such a message. Each pattern captures the
+	 * address of the other member.
 	 */
 	private static final List<Pattern> LATE_MESSAGES = Stream
 		.of("No Invocation found for .* sent from %s", "Cannot send response: .*? to %s", "Received .* => Sender: %s!",
-				" from %s\\. Ignoring incoming state!",
+				" from %s\\. Ignoring incoming state!", "Ignoring shutdown request from %s because it is not a member",
 				", caller: %s, partitionId: -1, operation: com\\.hazelcast\\.internal\\.partition\\.")
 		.map((warning) -> Pattern.compile(warning.formatted("(\\[\\S+]:\\d+)")))
 		.toList();
@@ -59,7 +59,7 @@ public final class ShutdownLogFilter {
 			return this.shuttingDown && warning.contains("HazelcastInstanceNotActiveException");
 		}
 		String peer = peerOfLateMessage(warning);
-		if (this.shuttingDown && peer != null) {
+		if (this.shuttingDown && (peer != null || warning.contains(" closed. Reason: "))) {
 			return true;
 		}
 		return this.shutdowns.stream().anyMatch((shutdown) -> isCausedBy(shutdown, warning, peer));

@@ -90,11 +90,12 @@ class ShutdownLogFilterTests {
 		Runnable logRaces = () -> {
 			logLateMessages(remaining, leavingAddress);
 			logLateMessages(leaving, second.getCluster().getLocalMember().getAddress());
+			leaving.warning("Connection[id=1] closed. Reason: Exception in Connection[id=1]");
 			leaving.warning("Future.complete(Object) on completed future. HazelcastInstanceNotActiveException");
 		};
 		List.of(master, second).forEach(this::collectWarnings);
 		logRaces.run();
-		assertThat(this.warnings).hasSize(13);
+		assertThat(this.warnings).hasSize(16);
 
 		this.warnings.clear();
 		shutDown(master);
@@ -136,6 +137,7 @@ class ShutdownLogFilterTests {
 				"Received completed migrations, but its sender doesn't seem to be master! => Sender: " + peer + "!");
 		logger.severe("Received partition table update => Sender: " + peer + "!");
 		logger.warning("completed migrations from " + peer + ". Ignoring incoming state! ");
+		logger.warning("Ignoring shutdown request from " + peer + " because it is not a member");
 		logger.warning("No Invocation found for normal response with callId=7 sent from " + peer);
 		logger.warning("Cannot send response: true to " + peer + ". PublishCompletedMigrationsOperation");
 		logger.warning("Not Member! this: [127.0.0.1]:1, caller: " + peer
