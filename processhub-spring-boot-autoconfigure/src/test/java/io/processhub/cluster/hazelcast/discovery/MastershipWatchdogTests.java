@@ -91,7 +91,9 @@ class MastershipWatchdogTests {
 
 	@Test
 	void clusterThatWasFrozenForAMergeRecoversIfItsMasterCrashes() {
-		List<HazelcastInstance> instances = List.of(start(), start());
+		List<HazelcastInstance> instances = List.of(this.members.start(), this.members.start());
+		// Opening a hub starts the watchdog
+		instances.forEach((instance) -> this.members.open(instance, "hub"));
 		awaitOneCluster(instances);
 		HazelcastInstance master = instances.get(0);
 		HazelcastInstance younger = instances.get(1);
