@@ -60,7 +60,7 @@ class MergeDirectionTests {
 	}
 
 	@ParameterizedTest(name = "{0}, {1} nodes")
-	@CsvSource({ "AUTO, 2", "NONE, 2", "AUTO, 4" })
+	@CsvSource({ "AUTO, 2", "NONE, 2", "AUTO, 4", "AUTO, 6" })
 	void changesSinceTheFailoverSurviveIfTheLosersCrashDuringTheMerge(Durability durability, int nodes) {
 		Set<Boolean> winnerJoined = Seeds.of(4)
 			.mapToObj((seed) -> new Scenario(seed, new StoreQuorumPlan(durability, nodes), nodes).crashAndCount())

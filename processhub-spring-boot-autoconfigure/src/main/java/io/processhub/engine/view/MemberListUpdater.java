@@ -177,13 +177,13 @@ public final class MemberListUpdater {
 			}
 			Cluster cluster = this.nodes.cluster();
 			boolean allReplied = cluster.complete() && !replies.isEmpty() && replies.size() >= cluster.others().size();
-			if (!allReplied && this.context.now() - deadline < 0) {
-				return this.context.after(RETRY_DELAY, () -> hasWonPartition(deadline));
-			}
 			// The excluded nodes can fail before they reply, and leave their directory
-			// behind
-			return CompletableFuture.completedStage(this.quorum.haveAllMembersMerged()
-					|| replies.stream().anyMatch((reply) -> !side.contains(reply.node().id())));
+			// behind. The result then depends on the members that are yet to follow
+			boolean won = replies.stream().anyMatch((reply) -> !side.contains(reply.node().id()))
+					|| this.quorum.haveAllMembersMerged();
+			boolean decided = allReplied && (won || this.quorum.view().hasAllMembers());
+			return (decided || this.context.now() - deadline >= 0) ? CompletableFuture.completedStage(won)
+					: this.context.after(RETRY_DELAY, () -> hasWonPartition(deadline));
 		});
 	}
 

@@ -115,7 +115,10 @@ final class RegisterCluster implements AutoCloseable {
 	}
 
 	RegisterNode node(String id) {
-		return this.started.stream().filter((node) -> node.local().equals(id)).findFirst().orElseThrow();
+		return this.started.stream()
+			.filter((node) -> node.local().replace("+", "").equals(id.replace("+", "")))
+			.findFirst()
+			.orElseThrow();
 	}
 
 	/**

@@ -93,6 +93,8 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 
 	private final ProcessType type;
 
+	private String member;
+
 	private List<String> members;
 
 	private long revision;
@@ -104,6 +106,7 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 	RegisterNode(RegisterCluster cluster, HubNode node, Durability durability, PartitionToleranceStrategy quorum,
 			SplittableRandom random) {
 		this.cluster = cluster;
+		this.member = node.id();
 		this.members = List.of(node.id());
 		this.type = new ProcessType("list", RestartPolicy.PERMANENT, null, null, Object::new,
 				MessageHandlers.forAll((instance, message, context) -> null))
@@ -218,6 +221,13 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 		schedule(Duration.ZERO, this.nodes::refresh);
 	}
 
+	/**
+	 * Change the member id, as a merge does. Until then, that id equals the node id.
+	 */
+	void merge() {
+		this.member += "+";
+	}
+
 	void crash() {
 		this.crashed = true;
 	}
@@ -293,7 +303,7 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 
 	@Override
 	public String local() {
-		return this.context.node().id();
+		return this.member;
 	}
 
 	@Override
