@@ -218,7 +218,8 @@ public final class ProcessCommands {
 			CallFuture<StartResult> result) {
 		long from = this.context.now();
 		this.readiness.whenViewCurrent(options.timeout())
-			.thenCompose((certain) -> start(stored, options, retrying, from))
+			.thenCompose((certain) -> this.stopper.awaitRemovalsSent(stored, from + options.timeout().toNanos()))
+			.thenCompose((sent) -> start(stored, options, retrying, from))
 			.exceptionally((failure) -> {
 				List<ProcessError> errors = errors(stored.stream().map(StoredSpec::id).toList(), failure);
 				log(options.disableLogging(), "started", 0, errors, from);

@@ -13,9 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -28,6 +30,7 @@ import io.processhub.StopReason;
 import io.processhub.StopResult;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
+import io.processhub.directory.StoredSpec;
 import io.processhub.directory.WireFields;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.MessageKind;
@@ -76,6 +79,10 @@ public final class Stopper {
 
 	private final AbsenceCheck absence;
 
+	private final QuorumCheck quorum;
+
+	private final Map<String, CompletableFuture<?>> unsentRemovals = new ConcurrentHashMap<>();
+
 	public Stopper(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			Nodes nodes, ProcessSupervisor supervisor, Requests requests, DeliveryErrors errors, StoredProcesses stored,
 			PassivatedProcesses sleeping, AbsenceCheck absence) {
@@ -90,6 +97,7 @@ public final class Stopper {
 		this.stored = stored;
 		this.sleeping = sleeping;
 		this.absence = absence;
+		this.quorum = new QuorumCheck(context, nodes, requests);
 	}
 
 	/**
@@ -104,7 +112,43 @@ public final class Stopper {
 	}
 
 	private CompletionStage<StopResult> stopActive(Collection<String> ids, long deadline) {
-		return stop(ids, (id) -> new SlotOperation.Remove(id, 0), (record) -> true, deadline);
+		return stopWithQuorum(ids, (id) -> new SlotOperation.Remove(id, 0), (record) -> true, deadline);
+	}
+
+	/**
+	 * Stop processes, after confirming the quorum if one of them has replicated state. A
+	 * removal on an isolated node would take effect only when the partition heals, and
+	 * delete the changes that the other side has acknowledged until then.
+	 */
+	private CompletionStage<StopResult> stopWithQuorum(Collection<String> ids, Function<String, SlotOperation> removal,
+			Predicate<ProcessRecord> applies, long deadline) {
+		if (ids.stream().noneMatch(this::isReplicated)) {
+			return stop(ids, removal, applies, deadline);
+		}
+		CompletableFuture<CompletionStage<StopResult>> sent = this.quorum.confirm(deadline)
+			.thenApply((confirmed) -> stop(ids, removal, applies, deadline))
+			.toCompletableFuture();
+		ids.forEach((id) -> this.unsentRemovals.put(id, sent));
+		return sent.whenComplete((result, failure) -> ids.forEach((id) -> this.unsentRemovals.remove(id, sent)))
+			.thenCompose(Function.identity());
+	}
+
+	/**
+	 * Wait for the stops of the given processes that are still confirming the quorum, so
+	 * that a later start from this node does not overtake them.
+	 * @param deadline the deadline on the monotonic clock
+	 */
+	CompletionStage<?> awaitRemovalsSent(List<StoredSpec> specs, long deadline) {
+		CompletableFuture<?> sent = CompletableFuture.allOf(specs.stream()
+			.map((spec) -> this.unsentRemovals.get(spec.id()))
+			.filter(Objects::nonNull)
+			.toArray(CompletableFuture[]::new));
+		return TimeLimit.withDirectoryDeadline(this.context, sent.handle((all, failure) -> true), deadline);
+	}
+
+	private boolean isReplicated(String id) {
+		ProcessRecord record = this.registry.get(id);
+		return record != null && this.nodes.cluster().replication().isReplicated(record.spec().type());
 	}
 
 	/**
@@ -195,7 +239,7 @@ public final class Stopper {
 	 * @param deadline the deadline on the monotonic clock
 	 */
 	public CompletionStage<StopResult> withdraw(Map<String, Long> incarnations, long deadline) {
-		return stop(incarnations.keySet(),
+		return stopWithQuorum(incarnations.keySet(),
 				(id) -> new SlotOperation.RemoveIncarnation(id, incarnations.getOrDefault(id, 0L)),
 				(record) -> incarnations.getOrDefault(record.id(), 0L) == record.incarnation(), deadline);
 	}
