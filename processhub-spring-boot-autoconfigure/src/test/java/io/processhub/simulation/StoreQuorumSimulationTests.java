@@ -86,14 +86,15 @@ class StoreQuorumSimulationTests {
 
 	@Test
 	void callIsAppliedOnceIfItsHandlerOvertakesTheCaller() {
-		SimulationPlan plan = new CallerRunsPlan();
-		QuorumSimulationTests.assertStrictly(plan + ", caller runs", plan, SEEDS);
-	}
+		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 3) {
 
-	@Test
-	void processThatMovesAfterItsStateWasReadDoesNotStartOnItsFormerNode() {
-		SimulationPlan plan = new CallerRunsPlan();
-		assertThat(SimulationRun.of(plan.course(1798809016), plan).failure()).isNull();
+			@Override
+			boolean isCallerRuns() {
+				return true;
+			}
+
+		};
+		QuorumSimulationTests.assertStrictly(plan + ", caller runs", plan, SEEDS);
 	}
 
 	/**
@@ -187,19 +188,6 @@ class StoreQuorumSimulationTests {
 								new Action(15_000, Action.Kind.PAUSE, Math.floorMod(seed, 2), 0, 20_000)))
 				.sorted(Comparator.comparingInt(Action::millis))
 				.toList());
-		}
-
-	}
-
-	static class CallerRunsPlan extends StoreQuorumPlan {
-
-		CallerRunsPlan() {
-			super(Durability.CLUSTER, 3);
-		}
-
-		@Override
-		boolean isCallerRuns() {
-			return true;
 		}
 
 	}

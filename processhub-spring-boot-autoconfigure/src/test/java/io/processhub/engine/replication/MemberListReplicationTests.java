@@ -26,6 +26,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MemberListReplicationTests extends AbstractMemberListTests {
 
 	@Test
+	void processThatMovesWhileItsStateIsReadDoesNotStartOnItsFormerNode() {
+		form(2);
+		CompletableFuture<ListInstance> instance = this.a.activate();
+		this.a.assign(this.b.local(), 1);
+		assertThat(failureOf(instance)).hasMessageEndingWith("cannot start because it was moved");
+	}
+
+	@Test
 	void stateSurvivesWhileEachNodeInTurnCrashesAndIsReplacedUnderANewName() {
 		form(1);
 		RegisterNode node = this.a;
