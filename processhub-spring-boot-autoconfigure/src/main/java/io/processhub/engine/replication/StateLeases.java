@@ -5,6 +5,7 @@
 
 package io.processhub.engine.replication;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,8 @@ final class StateLeases {
 	private static final long ANY_EPOCH = 0;
 
 	private static final int ATTEMPTS_BEFORE_WARNING = 20;
+
+	private static final Duration RESTART_DELAY = Duration.ofMillis(500);
 
 	private final HubContext context;
 
@@ -169,15 +172,37 @@ final class StateLeases {
 	 * Check that a process has not moved while its activation waited for the rest of a
 	 * batch. The instance would otherwise start with an outdated state, and run until it
 	 * is fenced.
-	 * @throws ProcessUnavailableException if the process is assigned to another node
+	 * @throws ProcessUnavailableException if the process is assigned to another node, or
+	 * if another node has acquired its register
 	 */
 	void checkNotMoved(Activation activation) {
 		String id = activation.spec().id();
 		ProcessRecord record = this.registry.get(id);
-		if (record != null && !record.node().equals(this.context.node().id())
-				&& !this.fence.supervisor().contains(id)) {
+		if (record == null || this.fence.supervisor().contains(id)) {
+			return;
+		}
+		if (!record.node().equals(this.context.node().id())) {
 			throw unavailable(id, "it was moved");
 		}
+		if (isAcquiredElsewhere(id)) {
+			// The directory may still decide for this node, which must then try again
+			this.context.later(RESTART_DELAY, this.fence.trigger()::sweep);
+			throw unavailable(id, "another node has acquired its state");
+		}
+	}
+
+	/**
+	 * Return whether the copy that a lease has written to this node has been replaced, or
+	 * dropped for other holders.
+	 */
+	private boolean isAcquiredElsewhere(String id) {
+		Entry entry = this.entries.get(id);
+		RegisterTable.Register register = this.table.find(id);
+		if (entry == null || entry.isAcquiring() || register == null || register.holders() == null) {
+			return false;
+		}
+		StateCopy copy = register.copy();
+		return copy == null || copy.session() != entry.lease.session();
 	}
 
 	/**

@@ -26,6 +26,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MemberListReplicationTests extends AbstractMemberListTests {
 
 	@Test
+	void processWhoseStateIsAcquiredElsewhereBeforeItsStartDoesNotStart() {
+		form(2);
+		List<RegisterCluster.Packet> held = this.cluster
+			.intercept((packet) -> packet.to() == this.a && this.b.register().holders() != null);
+		CompletableFuture<ListInstance> late = this.a.activate();
+		assertThat(this.cluster.advanceUntil(() -> !held.isEmpty(), 100)).isTrue();
+		this.cluster.repairNetwork();
+		startAndAppend(this.b, "x");
+		held.forEach(RegisterCluster.Packet::deliver);
+		assertThat(failureOf(late)).hasMessageEndingWith("another node has acquired its state");
+		int sweeps = this.a.sweeps;
+		assertThat(this.cluster.advanceUntil(() -> this.a.sweeps > sweeps, 1000)).isTrue();
+		assertThat(startOn(this.a).state).isEqualTo("x");
+	}
+
+	@Test
 	void processThatMovesWhileItsStateIsReadDoesNotStartOnItsFormerNode() {
 		form(2);
 		CompletableFuture<ListInstance> instance = this.a.activate();
