@@ -58,6 +58,11 @@ public final class ShutdownLogFilter {
 			// its response
 			return this.shuttingDown && warning.contains("HazelcastInstanceNotActiveException");
 		}
+		if (warning.endsWith(" is not migrating")) {
+			// The shutdown of this member has reset the flag that its last migration was
+			// about to clear
+			return this.shuttingDown;
+		}
 		String peer = peerOfLateMessage(warning);
 		if (this.shuttingDown && (peer != null || warning.contains(" closed. Reason: "))) {
 			return true;

@@ -91,11 +91,12 @@ class ShutdownLogFilterTests {
 			logLateMessages(remaining, leavingAddress);
 			logLateMessages(leaving, second.getCluster().getLocalMember().getAddress());
 			leaving.warning("Connection[id=1] closed. Reason: Exception in Connection[id=1]");
+			leaving.warning("Partition 134 is not migrating");
 			leaving.warning("Future.complete(Object) on completed future. HazelcastInstanceNotActiveException");
 		};
 		List.of(master, second).forEach(this::collectWarnings);
 		logRaces.run();
-		assertThat(this.warnings).hasSize(16);
+		assertThat(this.warnings).hasSize(17);
 
 		this.warnings.clear();
 		shutDown(master);
