@@ -25,8 +25,8 @@ import io.processhub.time.Backoff;
 import io.processhub.wire.WireWriter;
 
 /**
- * Confirms with a round trip that this node reaches a quorum. The cluster view cannot
- * tell, because an isolated node keeps its quorum until the heartbeats time out.
+ * Confirms with a round trip that this node reaches a quorum. The cluster view does not
+ * prove that, because an isolated node keeps its quorum until the heartbeats time out.
  */
 final class QuorumCheck {
 
@@ -78,7 +78,7 @@ final class QuorumCheck {
 		for (HubNode node : cluster.others()) {
 			String member = cluster.member(node.id());
 			if (member != null) {
-				// A search for no process serves as the ping
+				// Use a FIND request with an empty list of ids as the ping
 				replies.add(this.requests
 					.ask(member, MessageKind.FIND, 1, PEER_TIMEOUT,
 							(writer) -> writer.writeAll(List.<String>of(), WireWriter::writeString))

@@ -185,7 +185,7 @@ final class StateLeases {
 			throw unavailable(id, "it was moved");
 		}
 		if (isAcquiredElsewhere(id)) {
-			// The directory may still decide for this node, which must then try again
+			// Retry the start later, in case the process remains assigned to this node
 			this.context.later(RESTART_DELAY, this.fence.trigger()::sweep);
 			throw unavailable(id, "another node has acquired its state");
 		}

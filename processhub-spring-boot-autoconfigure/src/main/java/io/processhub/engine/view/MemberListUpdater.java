@@ -178,7 +178,7 @@ public final class MemberListUpdater {
 			Cluster cluster = this.nodes.cluster();
 			boolean allReplied = cluster.complete() && !replies.isEmpty() && replies.size() >= cluster.others().size();
 			// The excluded nodes can fail before they reply, and leave their directory
-			// behind. The result then depends on the members that are yet to follow
+			// behind. The result then depends on the members that have not merged yet
 			boolean won = replies.stream().anyMatch((reply) -> !side.contains(reply.node().id()))
 					|| this.quorum.haveAllMembersMerged();
 			boolean decided = allReplied && (won || this.quorum.view().hasAllMembers());
