@@ -6,7 +6,6 @@
 package io.processhub.engine.protocol;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -178,9 +177,9 @@ public final class Requests {
 		}
 	}
 
-	public void membersChanged(Collection<String> current) {
+	public void membersChanged() {
 		this.pending.forEach((correlation, request) -> {
-			if (!current.contains(request.member())) {
+			if (!this.membership.members().contains(request.member()) || this.membership.lacksHub(request.member())) {
 				fail(correlation, "has left");
 			}
 		});

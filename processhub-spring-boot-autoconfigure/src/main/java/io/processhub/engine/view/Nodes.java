@@ -588,9 +588,10 @@ public final class Nodes {
 		Cluster after;
 		boolean needed;
 		List<String> newMembers = new ArrayList<>();
-		List<String> members = this.membership.members();
-		Set<String> current = new HashSet<>(members);
 		synchronized (this) {
+			// An outdated list would make a node that has just joined appear lost
+			List<String> members = this.membership.members();
+			Set<String> current = new HashSet<>(members);
 			before = this.cluster;
 			Map<String, HubNode> missed = new LinkedHashMap<>();
 			this.known.entrySet().removeIf((entry) -> {
@@ -634,8 +635,7 @@ public final class Nodes {
 			this.cluster = after;
 			this.nodesById = after.nodesById();
 		}
-		current.removeIf(this.membership::lacksHub);
-		this.requests.membersChanged(current);
+		this.requests.membersChanged();
 		if (self().record().status() != Status.DOWN) {
 			newMembers.forEach(this::announceTo);
 		}
