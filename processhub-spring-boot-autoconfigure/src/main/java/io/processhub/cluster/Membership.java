@@ -73,6 +73,16 @@ public interface Membership {
 	}
 
 	/**
+	 * Return whether the members may be about to join another side of a network
+	 * partition. The members then leave one by one, which looks like a series of failures
+	 * to those that remain. The result stays {@code true} until the merge has changed the
+	 * name of the local member, and possibly for a long time if the merge is interrupted.
+	 */
+	default boolean isMergePending() {
+		return false;
+	}
+
+	/**
 	 * Register a listener that is notified after the result of {@link #members()} or
 	 * {@link #lacksHub} has changed. The listener runs on a thread of the cluster library
 	 * and must not block.

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import org.awaitility.Awaitility;
@@ -87,10 +88,11 @@ class ConflictIntegrationTests {
 
 	/**
 	 * Hazelcast merges equal sides by address, so one of the two winners joins the loser.
+	 * The late node sees the other winner leave before it merges itself.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "1, true", "1, false", "2, true", "2, false" })
-	void winnerOfTheStoreQuorumKeepsItsChangesWhenTheSplitHeals(int half, boolean olderSideWins) {
+	@CsvSource({ "1, true, none", "1, false, none", "2, true, none", "2, false, node-2", "2, false, node-3" })
+	void winnerOfTheStoreQuorumKeepsItsChangesWhenTheSplitHeals(int half, boolean olderSideWins, String lateNode) {
 		this.hubs.with(new StoreQuorum()).withStores(this::store);
 		List<Node> older = IntStream.range(0, half).mapToObj((i) -> this.hubs.startNode()).toList();
 		List<Node> younger = IntStream.range(0, half).mapToObj((i) -> this.hubs.startNode()).toList();
@@ -112,6 +114,9 @@ class ConflictIntegrationTests {
 					(side) -> loser.isPartitioned()
 							&& side.stream().mapToInt((hub) -> hub.localProcesses().size()).sum() == IDS.size());
 		addAll(withQuorum.get(0), 10);
+		winners.stream()
+			.filter((node) -> node.hub().localNode().name().equals(lateNode))
+			.forEach(ConflictIntegrationTests::delayMerge);
 		this.withoutDatabase.clear();
 		this.hubs.nodes().forEach(ConflictIntegrationTests::resumeSearchForOtherClusters);
 		// The first replies must have the new state already
@@ -149,6 +154,14 @@ class ConflictIntegrationTests {
 		});
 		return new HubEngineStore(new InMemoryProcessStore(), Runnable::run, null, Runnable::run, CommitFaults.NONE,
 				lists);
+	}
+
+	private static void delayMerge(Node node) {
+		node.instance().getLifecycleService().addLifecycleListener((event) -> {
+			if (event.getState() == LifecycleState.MERGING) {
+				Awaitility.await().pollDelay(Duration.ofMillis(500)).until(() -> true);
+			}
+		});
 	}
 
 	private static void resumeSearchForOtherClusters(Node node) {

@@ -119,6 +119,7 @@ public final class Rejoin {
 				replies.forEach((slot, reply) -> replace(slot, reply, rejoined, removed.getOrDefault(slot, Map.of())));
 				this.nodesAtMerge = Set.copyOf(this.nodes.cluster().nodesById().keySet());
 				this.directory.markLoaded(member);
+				this.nodes.memberList().registryReloaded(member);
 			}).thenCompose((replaced) -> addEarlierTombstones(replies.keySet()));
 		});
 	}

@@ -69,6 +69,10 @@ public final class MemberListQuorum {
 
 	private long mergedAt;
 
+	private boolean reloadPending;
+
+	private boolean registryOutdated;
+
 	private @Nullable Long renewedAt;
 
 	private @Nullable Long renewedBeforeMerge;
@@ -237,6 +241,8 @@ public final class MemberListQuorum {
 	private void detectMerge() {
 		String current = this.membership.local();
 		if (!current.equals(this.member)) {
+			this.registryOutdated |= this.reloadPending && !wasMemberUntilMerge();
+			this.reloadPending = true;
 			this.member = current;
 			this.listBeforeMerge = this.list;
 			this.memberIdsBeforeMerge = Set.copyOf(this.memberIds.values());
@@ -249,17 +255,40 @@ public final class MemberListQuorum {
 	 * Return the ids of the members at the time when this node last joined another side
 	 * of a network partition.
 	 * @return the ids, or none unless this node has been a member ever since, or until
-	 * moments ago. The other members can remove the first node that leaves them for the
-	 * merge
+	 * moments ago. A member that does not merge within {@link #MERGE_TIME} removes this
+	 * node
 	 */
 	synchronized Set<String> membersBeforeMerge() {
 		detectMerge();
-		Map<HubNode, Long> before = this.listBeforeMerge.members();
-		Long since = before.get(this.local);
+		return wasMemberUntilMerge()
+				? this.listBeforeMerge.members().keySet().stream().map(HubNode::id).collect(Collectors.toSet())
+				: Set.of();
+	}
+
+	private boolean wasMemberUntilMerge() {
+		Long since = this.listBeforeMerge.members().get(this.local);
 		boolean recent = this.renewedBeforeMerge != null
 				&& this.clock.nanoTime() - this.renewedBeforeMerge < MIN_EXPIRY.toNanos();
-		return (!this.adopting && since != null && (recent || since.equals(this.list.members().get(this.local))))
-				? before.keySet().stream().map(HubNode::id).collect(Collectors.toSet()) : Set.of();
+		return !this.adopting && since != null && (recent || since.equals(this.list.members().get(this.local)));
+	}
+
+	/**
+	 * Return whether this node was excluded before an earlier merge, and has not reloaded
+	 * its registry since. The members admit a node without waiting for that reload.
+	 */
+	synchronized boolean isRegistryOutdated() {
+		detectMerge();
+		return this.registryOutdated;
+	}
+
+	/**
+	 * Record that this node has reloaded its registry after a merge.
+	 * @param member the member id that this node had during the reload
+	 */
+	public synchronized void registryReloaded(String member) {
+		detectMerge();
+		this.registryOutdated = false;
+		this.reloadPending = !member.equals(this.member);
 	}
 
 	/**
@@ -278,10 +307,14 @@ public final class MemberListQuorum {
 	}
 
 	/**
-	 * Return whether this node has just joined another side as a member, so that other
-	 * members may still follow.
+	 * Return whether the missing members may be absent only because they join another
+	 * side before or after this node.
 	 */
 	synchronized boolean isMerging() {
+		// Check for a pending merge first, because it can begin at any moment
+		if (this.membership.isMergePending() && incompleteFor().compareTo(MERGE_TIME) < 0) {
+			return true;
+		}
 		return !membersBeforeMerge().isEmpty() && this.clock.nanoTime() - this.mergedAt < MERGE_TIME.toNanos();
 	}
 

@@ -172,7 +172,7 @@ public final class MemberListUpdater {
 	private CompletionStage<Boolean> hasWonPartition(long deadline) {
 		return rollCall().thenCompose((replies) -> {
 			Set<String> side = this.quorum.membersBeforeMerge();
-			if (side.isEmpty()) {
+			if (side.isEmpty() || this.quorum.isRegistryOutdated()) {
 				return CompletableFuture.completedStage(false);
 			}
 			Cluster cluster = this.nodes.cluster();

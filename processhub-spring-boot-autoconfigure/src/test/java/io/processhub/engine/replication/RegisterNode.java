@@ -6,6 +6,8 @@
 package io.processhub.engine.replication;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -102,6 +104,10 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 	private long pausedUntil;
 
 	private boolean crashed;
+
+	private boolean mergePending;
+
+	private final Deque<Runnable> overtaking = new ArrayDeque<>();
 
 	RegisterNode(RegisterCluster cluster, HubNode node, Durability durability, PartitionToleranceStrategy quorum,
 			SplittableRandom random) {
@@ -222,10 +228,36 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 	}
 
 	/**
+	 * Refresh the view, and run an action as soon after the read of the members as
+	 * another thread could.
+	 */
+	void refreshOvertakenBy(Runnable action) {
+		this.overtaking.add(action);
+		this.nodes.refresh();
+		overtake();
+	}
+
+	private void overtake() {
+		if (!this.overtaking.isEmpty() && !Thread.holdsLock(this.nodes)) {
+			this.overtaking.remove().run();
+		}
+	}
+
+	void prepareMerge() {
+		this.mergePending = true;
+	}
+
+	@Override
+	public boolean isMergePending() {
+		return this.mergePending;
+	}
+
+	/**
 	 * Change the member id, as a merge does. Until then, that id equals the node id.
 	 */
 	void merge() {
 		this.member += "+";
+		this.mergePending = false;
 	}
 
 	void crash() {
@@ -308,7 +340,9 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 
 	@Override
 	public List<String> members() {
-		return this.members;
+		List<String> current = this.members;
+		overtake();
+		return current;
 	}
 
 	@Override

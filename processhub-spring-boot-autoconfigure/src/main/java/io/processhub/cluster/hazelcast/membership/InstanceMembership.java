@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 import com.hazelcast.cluster.Cluster;
+import com.hazelcast.cluster.ClusterState;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
@@ -185,6 +186,12 @@ public final class InstanceMembership implements Membership {
 	@Override
 	public boolean rejoin() {
 		return MemberRejoin.start(this.instance, heartbeatTimeout());
+	}
+
+	@Override
+	public boolean isMergePending() {
+		// The master freezes its side before it sends the first merge request
+		return this.cluster.getClusterState() == ClusterState.FROZEN;
 	}
 
 	private Duration time(HazelcastProperty property) {
