@@ -73,6 +73,12 @@ class StoreQuorumSimulationTests {
 	}
 
 	@Test
+	void newMemberKeepsItsQuorumIfTheOtherMemberCrashesBeforeTheDatabaseReplies() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.STORE, 2);
+		assertThat(SimulationRun.of(plan.course(1798821893), plan).failure()).isNull();
+	}
+
+	@Test
 	void stateOfTheWinnerSurvivesAStartThatRanOnBothSides() {
 		SimulationPlan plan = new StoreQuorumPlan(Durability.AUTO, 2);
 		assertThat(SimulationRun.of(plan.course(1798716023), plan).failure()).isNull();

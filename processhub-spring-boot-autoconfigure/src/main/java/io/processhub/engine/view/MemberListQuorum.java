@@ -95,7 +95,7 @@ public final class MemberListQuorum {
 
 	private @Nullable Long incompleteSince;
 
-	private long lastStoreReply;
+	private @Nullable Long lastStoreReply;
 
 	private long lastTick;
 
@@ -182,8 +182,10 @@ public final class MemberListQuorum {
 		if (this.incompleteSince == null) {
 			this.incompleteSince = now;
 		}
-		boolean isolated = this.reachable.size() == 1 && view.confirmed()
-				&& this.incompleteSince - this.lastStoreReply > GRACE_PERIOD.toNanos();
+		// A member can admit a new node before the database has replied to that node
+		boolean withoutStore = (this.lastStoreReply != null)
+				? this.incompleteSince - this.lastStoreReply > GRACE_PERIOD.toNanos() : this.storeFailure != null;
+		boolean isolated = this.reachable.size() == 1 && view.confirmed() && withoutStore;
 		return !isolated && 2 * view.missing().size() <= view.required().size()
 				&& now - this.incompleteSince < GRACE_PERIOD.toNanos();
 	}
