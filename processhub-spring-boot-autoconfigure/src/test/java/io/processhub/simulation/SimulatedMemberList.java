@@ -262,6 +262,14 @@ class SimulatedMemberList extends MemberListRow {
 	}
 
 	/**
+	 * Return whether an outage keeps a crashed member on the list, so that no node may
+	 * take over its processes.
+	 */
+	boolean blocksFailover() {
+		return isUnavailable() && countGone(memberIds()) > 0;
+	}
+
+	/**
 	 * Return whether a node that is gone has been removed from the list, but no remaining
 	 * node has had a reply from the database since.
 	 */

@@ -78,6 +78,13 @@ class StoreQuorumSimulationTests {
 		assertThat(SimulationRun.of(plan.course(1798821893), plan).failure()).isNull();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "1798821468", "1798821606" })
+	void invariantsHoldIfAMemberCrashesDuringAnOutageOfTheList(long seed) {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.STORE, 3);
+		assertThat(SimulationRun.of(plan.course(seed), plan).failure()).isNull();
+	}
+
 	@Test
 	void stateOfTheWinnerSurvivesAStartThatRanOnBothSides() {
 		SimulationPlan plan = new StoreQuorumPlan(Durability.AUTO, 2);

@@ -539,9 +539,9 @@ final class Workload {
 			return planted || plan.maxRestarts() == 0 || this.cluster.dividedSince(since)
 					|| (plan.isGuided() && mayHaveWaited(caller, id, since));
 		}
-		return failure instanceof CallTimeoutException
-				&& (since < this.timeoutsExcusedUntil || this.cluster.troubledSince(since)
-						|| this.cluster.dividedSince(since) || (plan.isGuided() && mayHaveWaited(caller, id, since)));
+		return failure instanceof CallTimeoutException && (since < this.timeoutsExcusedUntil
+				|| this.cluster.memberList().blocksFailover() || this.cluster.troubledSince(since)
+				|| this.cluster.dividedSince(since) || (plan.isGuided() && mayHaveWaited(caller, id, since)));
 	}
 
 	/**
