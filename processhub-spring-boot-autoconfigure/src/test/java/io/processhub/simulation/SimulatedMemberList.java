@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import io.processhub.cluster.MemberListRow;
 import io.processhub.cluster.MemberListStore;
+import io.processhub.directory.ProcessRecord;
 
 /**
  * The member list of {@code store-quorum} in a database whose requests fail, lose their
@@ -262,11 +263,13 @@ class SimulatedMemberList extends MemberListRow {
 	}
 
 	/**
-	 * Return whether an outage keeps a crashed member on the list, so that no node may
-	 * take over its processes.
+	 * Return whether a process is assigned to a crashed member that is still listed,
+	 * while no surviving member can reach the list.
 	 */
-	boolean blocksFailover() {
-		return isUnavailable() && countGone(memberIds()) > 0;
+	boolean blocksFailover(SimulatedMember caller, String id) {
+		ProcessRecord record = caller.side().record(id);
+		return record != null && memberIds().contains(record.node()) && countGone(List.of(record.node())) > 0
+				&& isUnavailable() && find(memberIds()).filter(SimulatedMember::isAlive).allMatch(this.disconnected);
 	}
 
 	/**

@@ -540,7 +540,7 @@ final class Workload {
 					|| (plan.isGuided() && mayHaveWaited(caller, id, since));
 		}
 		return failure instanceof CallTimeoutException && (since < this.timeoutsExcusedUntil
-				|| this.cluster.memberList().blocksFailover() || this.cluster.troubledSince(since)
+				|| this.cluster.memberList().blocksFailover(caller, id) || this.cluster.troubledSince(since)
 				|| this.cluster.dividedSince(since) || (plan.isGuided() && mayHaveWaited(caller, id, since)));
 	}
 
