@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -67,9 +68,13 @@ final class RegisterMaintenance {
 
 	private final BusyIds busy;
 
-	private final CoalescingTask rounds;
+	/**
+	 * Independent of the repairs, which can take many seconds. Until this node has
+	 * synchronized, the loss of one more node may block the whole cluster.
+	 */
+	private final Rounds synchronizations;
 
-	private final AtomicBoolean scheduled = new AtomicBoolean();
+	private final Rounds repairs;
 
 	private volatile long changedAt;
 
@@ -87,8 +92,8 @@ final class RegisterMaintenance {
 		this.acquirer = acquirer;
 		this.selector = selector;
 		this.leases = leases;
-		this.rounds = new CoalescingTask(context.background(), "Replication of hub '" + context.hubId() + "'",
-				this::round);
+		this.synchronizations = new Rounds("Synchronization of the holder sets", this::synchronizationRound);
+		this.repairs = new Rounds("Replication", this::repairRound);
 	}
 
 	void viewChanged() {
@@ -97,34 +102,45 @@ final class RegisterMaintenance {
 	}
 
 	void wake() {
-		this.rounds.trigger();
+		this.synchronizations.trigger();
+		this.repairs.trigger();
 	}
 
 	void close() {
 		this.closed = true;
 	}
 
-	private CompletionStage<Void> round() {
-		if (this.closed || !isActive(this.nodes.cluster())) {
-			return CompletableFuture.completedStage(null);
-		}
+	private CompletionStage<Void> synchronizationRound() {
 		CompletionStage<Void> synchronization = this.roster.isSynchronized() ? CompletableFuture.completedStage(null)
 				: this.synchronizer.synchronize();
-		List<String> degraded = degraded(true);
-		return synchronization.thenAcceptBoth(repair(degraded, 0), (first, second) -> {
-		}).whenComplete((done, failure) -> {
-			boolean recent = !hasElapsed(RETRY_PERIOD);
-			if (recent) {
+		return synchronization.whenComplete((done, failure) -> {
+			if (!hasElapsed(RETRY_PERIOD)) {
 				this.leases.retryWaiting();
 			}
-			if ((recent || !degraded.isEmpty() || !this.roster.isSynchronized())
-					&& this.scheduled.compareAndSet(false, true)) {
-				this.context.later(ROUND_INTERVAL, () -> {
-					this.scheduled.set(false);
-					wake();
-				});
+			if (!isSettled()) {
+				this.synchronizations.repeat();
 			}
 		});
+	}
+
+	private CompletionStage<Void> repairRound() {
+		// Check this first, because a synchronization may add holder sets during the
+		// round
+		boolean settled = isSettled();
+		List<String> degraded = degraded(true);
+		return repair(degraded, 0).whenComplete((done, failure) -> {
+			if (!settled || !degraded.isEmpty()) {
+				this.repairs.repeat();
+			}
+		});
+	}
+
+	private boolean isSettled() {
+		return hasElapsed(RETRY_PERIOD) && this.roster.isSynchronized();
+	}
+
+	private boolean isRunning() {
+		return !this.closed && isActive(this.nodes.cluster());
 	}
 
 	private static boolean isActive(Cluster cluster) {
@@ -225,6 +241,36 @@ final class RegisterMaintenance {
 				return this.acquirer.install(promises, before.type(), before.incarnations(), false, copy)
 					.thenApply((installed) -> null);
 			}));
+	}
+
+	/**
+	 * Runs one round of a job at a time, as long as replication is active on this node.
+	 */
+	private final class Rounds {
+
+		private final CoalescingTask task;
+
+		private final AtomicBoolean scheduled = new AtomicBoolean();
+
+		Rounds(String name, Supplier<CompletionStage<Void>> round) {
+			HubContext context = RegisterMaintenance.this.context;
+			this.task = new CoalescingTask(context.background(), name + " of hub '" + context.hubId() + "'",
+					() -> isRunning() ? round.get() : CompletableFuture.completedStage(null));
+		}
+
+		void trigger() {
+			this.task.trigger();
+		}
+
+		void repeat() {
+			if (this.scheduled.compareAndSet(false, true)) {
+				RegisterMaintenance.this.context.later(ROUND_INTERVAL, () -> {
+					this.scheduled.set(false);
+					trigger();
+				});
+			}
+		}
+
 	}
 
 	private record Placement(List<String> holders, boolean running) {

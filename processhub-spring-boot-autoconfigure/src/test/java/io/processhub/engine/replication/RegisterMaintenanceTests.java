@@ -73,6 +73,31 @@ class RegisterMaintenanceTests extends AbstractRegisterTests {
 	}
 
 	@Test
+	void holderSetsAreFetchedAfterAViewChangeWhileARepairHangs() {
+		form(3);
+		startAndAppend(this.a, "x");
+		List<Packet> writes = this.cluster.intercept((packet) -> packet.has(Kind.WRITE));
+		regroup(this.a, this.c);
+		assertThat(writes).isNotEmpty();
+		this.b.table.learn("other", new HolderSet(5, "list", List.of("x", "y"), List.of(1L)));
+		regroup(this.a, this.b, this.c);
+		assertThat(this.a.table.find("other")).isNotNull();
+	}
+
+	@Test
+	void lostBackupIsReplacedWhileASynchronizationHangs() {
+		form(4);
+		startAndAppend(this.a, "x");
+		List<Packet> requests = this.cluster.intercept((packet) -> packet.kind() == MessageKind.REGISTER_SYNC);
+		regroup(this.a, this.b, this.c);
+		assertThat(requests).isNotEmpty();
+		assertThat(this.a.holders()).contains(this.b);
+		regroup(this.a, this.c, this.d);
+		this.cluster.advance(600);
+		assertThat(this.a.holders()).hasSize(2).doesNotContain(this.b);
+	}
+
+	@Test
 	void leavingHoldersWaitUntilOthersHaveTheState() {
 		form(5);
 		startAndAppend(this.a, "x");
