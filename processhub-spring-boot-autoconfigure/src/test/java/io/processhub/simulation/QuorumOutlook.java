@@ -8,8 +8,11 @@ package io.processhub.simulation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import io.processhub.ProcessState;
+import io.processhub.ProcessUnavailableException;
 import io.processhub.annotation.Durability;
 import io.processhub.cluster.Lane;
 
@@ -25,6 +28,8 @@ final class QuorumOutlook {
 	 */
 	private static final long CATCH_UP_MILLIS = 500;
 
+	private static final Pattern AWAITED_NODES = Pattern.compile("nodes that cannot be reached: ([^.]+)");
+
 	private final SimulatedCluster cluster;
 
 	private final Set<SimulatedMember> caughtUp = new HashSet<>();
@@ -39,10 +44,10 @@ final class QuorumOutlook {
 	private int crashes;
 
 	/**
-	 * Whether a node has shut down during a partition, and so is missing for the other
-	 * side.
+	 * The names of the nodes that have shut down during a partition, and so are missing
+	 * for the other side.
 	 */
-	private boolean leftUnseen;
+	private final Set<String> leftUnseen = new HashSet<>();
 
 	private long lastShortage = Long.MIN_VALUE;
 
@@ -60,8 +65,24 @@ final class QuorumOutlook {
 		this.crashes++;
 	}
 
-	void left() {
-		this.leftUnseen |= !this.cluster.isWhole();
+	void left(SimulatedMember member) {
+		if (!this.cluster.isWhole()) {
+			this.leftUnseen.add(member.name());
+		}
+	}
+
+	/**
+	 * Return whether a call has failed because its process waits only for nodes that have
+	 * shut down during a partition and have not restarted.
+	 */
+	boolean namesOnlyNodesThatHaveLeft(ProcessUnavailableException failure) {
+		Matcher awaited = AWAITED_NODES.matcher(String.valueOf(failure.getMessage()));
+		if (!awaited.find()) {
+			return false;
+		}
+		List<String> names = List.of(awaited.group(1).split(", "));
+		return this.leftUnseen.containsAll(names)
+				&& this.cluster.upMembers().stream().map(SimulatedMember::name).noneMatch(names::contains);
 	}
 
 	/**
@@ -124,7 +145,7 @@ final class QuorumOutlook {
 	}
 
 	private boolean waitsForNodeThatHasLeft(SimulatedMember member) {
-		return this.leftUnseen && member.hub()
+		return !this.leftUnseen.isEmpty() && member.hub()
 			.processes()
 			.stream()
 			.anyMatch((process) -> process.instance().state() == ProcessState.WAITING);
@@ -150,7 +171,7 @@ final class QuorumOutlook {
 			this.caughtUp.addAll(up);
 			this.largest = this.cluster.members().size();
 			this.crashes = 0;
-			this.leftUnseen = false;
+			this.leftUnseen.clear();
 			this.absent.clear();
 			up.get(0).hub().resetQuorum();
 		}

@@ -408,7 +408,7 @@ final class SimulatedCluster {
 			}
 			else if (member.isAlive()) {
 				note(member.name() + " has left");
-				this.quorum.left();
+				this.quorum.left(member);
 				gone(member);
 				this.ledger.left(member);
 				remove(member);

@@ -534,6 +534,10 @@ final class Workload {
 			// The process waits for a node that may have its newest state
 			return true;
 		}
+		if (failure instanceof ProcessUnavailableException unavailable
+				&& this.cluster.quorum().namesOnlyNodesThatHaveLeft(unavailable)) {
+			return true;
+		}
 		if (failure instanceof ProcessUnavailableException) {
 			// Another message may have crashed the process before its state was saved
 			return planted || plan.maxRestarts() == 0 || this.cluster.dividedSince(since)
