@@ -103,6 +103,10 @@ final class RegisterMaintenance {
 
 	void wake() {
 		this.synchronizations.trigger();
+		wakeRepairs();
+	}
+
+	void wakeRepairs() {
 		this.repairs.trigger();
 	}
 

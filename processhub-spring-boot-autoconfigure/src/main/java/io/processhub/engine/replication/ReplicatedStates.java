@@ -360,7 +360,7 @@ public final class ReplicatedStates {
 		return TimeLimit.await(this.context, () -> {
 			boolean pending = this.maintenance.hasCopiesToHandOff();
 			if (pending) {
-				this.maintenance.wake();
+				this.maintenance.wakeRepairs();
 			}
 			return !pending;
 		}, deadline);
