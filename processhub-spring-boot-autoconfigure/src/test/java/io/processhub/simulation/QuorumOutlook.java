@@ -66,7 +66,7 @@ final class QuorumOutlook {
 	}
 
 	void left(SimulatedMember member) {
-		if (!this.cluster.isWhole()) {
+		if (this.cluster.isDivided()) {
 			this.leftUnseen.add(member.name());
 		}
 	}
@@ -97,6 +97,7 @@ final class QuorumOutlook {
 				.stream()
 				.filter((member) -> !waitsForLostMessage(member))
 				.forEach(this.caughtUp::add);
+			this.cluster.upMembers().forEach((member) -> this.leftUnseen.remove(member.name()));
 		}
 	}
 
