@@ -98,6 +98,7 @@ final class RegisterExploration {
 	void recover() {
 		this.faults.clear();
 		this.cluster.repairNetwork();
+		this.cluster.database = (node, request) -> this.cluster.after(1, () -> node.execute(execute(request)));
 		heal();
 		this.cluster.advance(20_000);
 		RegisterNode node = anyNode();
@@ -147,8 +148,7 @@ final class RegisterExploration {
 
 	private void serve(RegisterNode node, MemberListRow.Request<?> request) {
 		this.cluster.after(1 + this.random.nextInt(chance(this.delayPercent) ? 5000 : 4), () -> {
-			Runnable reply = request.execute();
-			this.history.fewestMembers = Math.min(this.history.fewestMembers, this.cluster.members().size());
+			Runnable reply = execute(request);
 			if (request.replacing()) {
 				log("members %s, in sync %s", this.cluster.members(), this.cluster.inSync());
 				if (chance(5)) {
@@ -158,6 +158,12 @@ final class RegisterExploration {
 			this.cluster.after(this.random.nextInt(chance(this.delayPercent) ? 5000 : 4),
 					() -> node.execute(chance(3 * this.lossPercent) ? request::fail : reply));
 		});
+	}
+
+	private Runnable execute(MemberListRow.Request<?> request) {
+		Runnable reply = request.execute();
+		this.history.fewestMembers = Math.min(this.history.fewestMembers, this.cluster.members().size());
+		return reply;
 	}
 
 	private void injectFault() {
