@@ -26,7 +26,8 @@
  * last 512 removed incarnations, so that a stale copy cannot bring them back.</li>
  * <li>incomplete slot: A slot whose revision is lower than the one that a sender knows
  * has lost data. A missing record up to that revision counts as lost rather than removed,
- * and the registries restore it.</li>
+ * and the registries restore it. If the slot has not detected the loss, only the node
+ * that runs the process restores the record.</li>
  * <li>checkpoint: The latest backup of durable state, which the next instance starts with
  * if the node is lost. It is kept in the slot but not in the record, so the registries do
  * not have it.</li>

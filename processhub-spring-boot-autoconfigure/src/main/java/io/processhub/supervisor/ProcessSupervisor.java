@@ -702,7 +702,7 @@ public final class ProcessSupervisor {
 		return stop(epochs, StopReason.FENCED);
 	}
 
-	private boolean supportsPassivation(String id) {
+	public boolean supportsPassivation(String id) {
 		Cell cell = this.context.cells.get(id);
 		return cell != null && cell.type().idle(id) != null;
 	}

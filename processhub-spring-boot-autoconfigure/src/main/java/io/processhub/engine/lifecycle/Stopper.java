@@ -292,32 +292,58 @@ public final class Stopper {
 				known.put(id, record);
 			}
 		}
-		return removeEntries(ids, removal).thenApply((replies) -> {
-			Removed removed = new Removed(new LinkedHashMap<>(), new LinkedHashSet<>(), new ArrayList<>(),
-					new ArrayList<>());
-			List<RegistryChange> removals = new ArrayList<>();
-			for (String id : ids) {
-				DirectoryClient.RecordReply reply = replies.get(id);
-				ProcessRecord record = (reply != null) ? removed(reply, known.get(id)) : null;
-				if (reply == null || record == null) {
-					removed.errors()
-						.add(new ProcessError(id, null, Reason.NOT_FOUND,
-								"There is no process '%s' in hub '%s'".formatted(id, this.context.hubId())));
-					if (reply != null) {
-						this.synchronizer.learn(id, reply);
+		return removeEntries(ids, removal).thenCompose((replies) -> ensureTombstones(replies, known))
+			.thenApply((replies) -> {
+				Removed removed = new Removed(new LinkedHashMap<>(), new LinkedHashSet<>(), new ArrayList<>(),
+						new ArrayList<>());
+				List<RegistryChange> removals = new ArrayList<>();
+				for (String id : ids) {
+					DirectoryClient.RecordReply reply = replies.get(id);
+					ProcessRecord record = (reply != null) ? removed(reply, known.get(id)) : null;
+					if (reply == null || record == null) {
+						removed.errors()
+							.add(new ProcessError(id, null, Reason.NOT_FOUND,
+									"There is no process '%s' in hub '%s'".formatted(id, this.context.hubId())));
+						if (reply != null) {
+							this.synchronizer.learn(id, reply);
+						}
+						continue;
 					}
-					continue;
+					RegistryChange change = RegistryChange.removal(id,
+							reply.done() ? reply.outcome().revision() : reply.slotRevision(), record.incarnation());
+					removals.add(change);
+					removed.ids().add(id);
+					removed.records().add(record.withRevision(change.revision()));
+					removed.add(change, record);
+					this.registry.replicas(id).forEach((replica) -> removed.add(change, replica));
 				}
-				RegistryChange change = RegistryChange.removal(id,
-						reply.done() ? reply.outcome().revision() : reply.slotRevision(), record.incarnation());
-				removals.add(change);
-				removed.ids().add(id);
-				removed.records().add(record.withRevision(change.revision()));
-				removed.add(change, record);
-				this.registry.replicas(id).forEach((replica) -> removed.add(change, replica));
+				this.synchronizer.applyAndPublish(removals);
+				return removed;
+			});
+	}
+
+	/**
+	 * Add tombstones for the processes that count as removed although the directory had
+	 * no record of them. The slot may have lost such a record, and the node of the
+	 * instance would then restore it.
+	 * @return the given replies, updated for records that were restored in the meantime
+	 */
+	private CompletionStage<Map<String, DirectoryClient.RecordReply>> ensureTombstones(
+			Map<String, DirectoryClient.RecordReply> replies, Map<String, ProcessRecord> known) {
+		List<SlotOperation> tombstones = new ArrayList<>();
+		replies.forEach((id, reply) -> {
+			ProcessRecord record = reply.done() ? null : removed(reply, known.get(id));
+			if (record != null) {
+				tombstones.add(new SlotOperation.MarkRemoved(id, record.incarnation()));
 			}
-			this.synchronizer.applyAndPublish(removals);
-			return removed;
+		});
+		if (tombstones.isEmpty()) {
+			return CompletableFuture.completedStage(replies);
+		}
+		return this.directory.change(tombstones).thenApply((marked) -> {
+			marked.values().removeIf((reply) -> reply.outcome().present() == null);
+			replies.putAll(marked);
+			return replies;
 		});
 	}
 

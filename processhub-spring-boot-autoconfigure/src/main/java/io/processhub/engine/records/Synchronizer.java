@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -83,6 +84,8 @@ public final class Synchronizer {
 
 	private final ProcessSupervisor supervisor;
 
+	private final UndetectedLosses undetected;
+
 	private final Set<Integer> suspects = new HashSet<>();
 
 	/**
@@ -106,6 +109,7 @@ public final class Synchronizer {
 		this.synchronization = synchronization;
 		this.withoutState = withoutState;
 		this.supervisor = supervisor;
+		this.undetected = new UndetectedLosses(nodes, registry, directory, supervisor, this);
 	}
 
 	/**
@@ -436,6 +440,9 @@ public final class Synchronizer {
 				// lost. Repeat the removal
 				lost.add(new SlotOperation.MarkRemoved(current.id(), current.incarnation()));
 			}
+			else if (record == null && current != null) {
+				this.undetected.adoptIfHidden(current);
+			}
 		}
 		if (!lost.isEmpty()) {
 			// Sort by replica number, because the directory restores an additional
@@ -498,9 +505,18 @@ public final class Synchronizer {
 		});
 	}
 
-	private void correct(String id, @Nullable ProcessRecord current, long slotRevision) {
+	/**
+	 * Correct the registry from a reply of the directory.
+	 * @return the record that now applies, or {@code null} if the process was removed
+	 */
+	private @Nullable ProcessRecord correct(String id, @Nullable ProcessRecord current, long slotRevision) {
+		ProcessRecord known = this.registry.get(id);
+		if (current == null && known != null && this.undetected.restoreIfRunning(known, slotRevision)) {
+			return known;
+		}
 		this.registry.correct((current != null) ? RegistryChange.of(current) : RegistryChange.removal(id, slotRevision),
 				slotRevision);
+		return current;
 	}
 
 	/**
@@ -513,7 +529,7 @@ public final class Synchronizer {
 		}
 	}
 
-	private CompletionStage<Void> restore(List<SlotOperation> lost) {
+	CompletionStage<Void> restore(List<SlotOperation> lost) {
 		return this.directory.change(lost).thenAccept((replies) -> {
 			for (SlotOperation operation : lost) {
 				DirectoryClient.RecordReply reply = replies.get(operation.id());
@@ -543,8 +559,11 @@ public final class Synchronizer {
 					learn(id, reply);
 				}
 			});
-			return lost.isEmpty() ? CompletableFuture.completedStage(replies)
-					: restore(lost).thenCompose((restored) -> this.directory.read(ids));
+			CompletableFuture<Void> decided = this.undetected.whenDecided(ids);
+			if (lost.isEmpty() && decided.isDone()) {
+				return CompletableFuture.completedStage(replies);
+			}
+			return restore(lost).thenCompose((restored) -> decided).thenCompose((done) -> this.directory.read(ids));
 		});
 	}
 
@@ -554,7 +573,7 @@ public final class Synchronizer {
 	 * @return completes with the records of the processes that exist
 	 */
 	public CompletionStage<List<ProcessRecord>> learn(Collection<String> ids) {
-		return this.directory.read(ids).thenApply((replies) -> {
+		return this.directory.read(ids).thenCompose((replies) -> {
 			List<ProcessRecord> current = new ArrayList<>();
 			replies.forEach((id, reply) -> {
 				ProcessRecord record = learn(id, reply);
@@ -562,7 +581,12 @@ public final class Synchronizer {
 					current.add(record);
 				}
 			});
-			return current;
+			return this.undetected.whenDecided(ids).thenApply((decided) -> {
+				current
+					.removeIf((record) -> Objects.requireNonNull(replies.get(record.id())).outcome().present() == null
+							&& this.registry.get(record.id()) == null);
+				return current;
+			});
 		});
 	}
 
@@ -578,8 +602,10 @@ public final class Synchronizer {
 			restore(List.of(restoration(known, reply.outcome().present())));
 			return known;
 		}
-		ProcessRecord current = reply.outcome().present();
-		correct(id, current, reply.slotRevision());
+		ProcessRecord current = correct(id, reply.outcome().present(), reply.slotRevision());
+		if (current != null && known == null) {
+			this.undetected.adoptIfHidden(current);
+		}
 		return current;
 	}
 

@@ -310,6 +310,18 @@ public final class Nodes {
 	}
 
 	/**
+	 * Return whether a node has recently disappeared without shutting down, and has not
+	 * returned.
+	 */
+	public synchronized boolean hasLostNodeWithin(Duration period) {
+		long now = this.scheduler.nanoTime();
+		return this.departed.entrySet()
+			.stream()
+			.anyMatch((node) -> now - node.getValue() < period.toNanos() && !hasStopped(node.getKey()))
+				|| this.cluster.others().stream().anyMatch(this::hasLeft);
+	}
+
+	/**
 	 * Change the status of this node and announce it to all other members.
 	 * @return see {@link #announce()}
 	 */
