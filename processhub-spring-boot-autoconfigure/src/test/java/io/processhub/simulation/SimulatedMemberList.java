@@ -268,8 +268,8 @@ class SimulatedMemberList extends MemberListRow {
 		// Nodes that could not be admitted yet need the database to succeed the last
 		// member
 		boolean lastMemberLeaves = find(memberIds()).allMatch(SimulatedMember::isLeaving);
-		return isUnavailable() ? gone > 0 || lastMemberLeaves || isRemovalUnknown() || isOnlyMemberUnconfirmed()
-				: 2 * gone > memberIds().size();
+		return isUnavailable() ? gone > 0 || lastMemberLeaves || isSuccessorUnknown() || isRemovalUnknown()
+				|| isOnlyMemberUnconfirmed() : 2 * gone > memberIds().size();
 	}
 
 	/**
@@ -290,6 +290,18 @@ class SimulatedMemberList extends MemberListRow {
 		return this.reportedMembers.entrySet()
 			.stream()
 			.noneMatch((reported) -> reported.getKey().isAlive() && countGone(reported.getValue()) == 0);
+	}
+
+	/**
+	 * Return whether all members are leaving according to every reply that the nodes last
+	 * had from the database. The reply to an admission can be lost.
+	 */
+	private boolean isSuccessorUnknown() {
+		return this.reportedMembers.entrySet()
+			.stream()
+			.filter((reported) -> reported.getKey().isAlive())
+			.flatMap((reported) -> find(reported.getValue()))
+			.allMatch(SimulatedMember::isLeaving);
 	}
 
 	/**
