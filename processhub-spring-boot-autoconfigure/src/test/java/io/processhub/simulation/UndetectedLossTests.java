@@ -8,6 +8,7 @@ package io.processhub.simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,7 @@ class UndetectedLossTests {
 
 	@BeforeEach
 	void startProcess() {
-		for (String name : List.of("n1", "n2", "n3", "n4")) {
+		for (String name : List.of("n1", "n2", "n3", "n4", "n5")) {
 			this.cluster.join(name);
 			run(3);
 		}
@@ -85,6 +86,34 @@ class UndetectedLossTests {
 		execute(new SlotOperation.Abandon(ID, this.record.epoch()));
 		run(15);
 		assertThat(this.cluster.directory()).isEmpty();
+	}
+
+	@Test
+	void restoredProcessIsStoppedIfItsTombstoneWasEvictedAndTheStopArrivesLate() {
+		SimulatedMember host = this.cluster.members()
+			.stream()
+			.filter((member) -> member.hub().localNode().id().equals(this.record.node()))
+			.findFirst()
+			.orElseThrow();
+		SimulatedMember stopping = this.cluster.members()
+			.stream()
+			.filter((member) -> member != host && member != member.side().owner(SLOT)
+					&& member != member.side().backup(SLOT))
+			.findFirst()
+			.orElseThrow();
+		stopping.hub().stop(List.of(ID), StopOptions.defaults());
+		this.cluster.world().runUntil(() -> this.cluster.directory().isEmpty(), Duration.ofSeconds(1));
+		assertThat(this.cluster.directory()).isEmpty();
+		this.cluster.pause(stopping, Duration.ofMillis(2500));
+		execute(IntStream.rangeClosed(1, 512)
+			.mapToObj((incarnation) -> new SlotOperation.MarkRemoved(ID, incarnation))
+			.toArray(SlotOperation[]::new));
+		host.hub().call(ID, 2L, Object.class);
+		this.cluster.world().run(Duration.ofMillis(2400));
+		assertThat(this.cluster.directory()).containsKey(ID);
+		run(5);
+		assertThat(this.cluster.directory()).isEmpty();
+		assertThat(this.cluster.members()).allSatisfy((member) -> assertThat(member.hub().processes()).isEmpty());
 	}
 
 	@Test

@@ -109,7 +109,7 @@ public final class Synchronizer {
 		this.synchronization = synchronization;
 		this.withoutState = withoutState;
 		this.supervisor = supervisor;
-		this.undetected = new UndetectedLosses(nodes, registry, directory, supervisor, this);
+		this.undetected = new UndetectedLosses(context, nodes, registry, directory, supervisor, this);
 	}
 
 	/**

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
+import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
@@ -36,7 +37,11 @@ final class UndetectedLosses {
 	 */
 	private static final Duration LOSS_PERIOD = Duration.ofSeconds(30);
 
+	private static final Duration WATCH_INTERVAL = Duration.ofMillis(500);
+
 	private final Map<String, CompletableFuture<Void>> pending = new ConcurrentHashMap<>();
+
+	private final HubContext context;
 
 	private final Nodes nodes;
 
@@ -48,8 +53,9 @@ final class UndetectedLosses {
 
 	private final Synchronizer synchronizer;
 
-	UndetectedLosses(Nodes nodes, Registry registry, DirectoryClient directory, ProcessSupervisor supervisor,
-			Synchronizer synchronizer) {
+	UndetectedLosses(HubContext context, Nodes nodes, Registry registry, DirectoryClient directory,
+			ProcessSupervisor supervisor, Synchronizer synchronizer) {
+		this.context = context;
 		this.nodes = nodes;
 		this.registry = registry;
 		this.directory = directory;
@@ -98,8 +104,7 @@ final class UndetectedLosses {
 			.thenCompose((refused) -> this.directory.removed(known.id(), List.of(known.incarnation())))
 			.thenCompose((removed) -> {
 				if (removed.isEmpty() && isRunning(known)) {
-					return this.synchronizer.restoreAssignments(List.of(known))
-						.thenCompose((done) -> publishUnlessStopped(known));
+					return this.synchronizer.restoreAssignments(List.of(known)).thenRun(() -> restored(known));
 				}
 				this.registry.correct(RegistryChange.removal(known.id(), slotRevision), slotRevision);
 				return CompletableFuture.completedStage(null);
@@ -119,18 +124,34 @@ final class UndetectedLosses {
 				&& !this.registry.isRemovedAfter(id, known.revision());
 	}
 
-	private CompletionStage<Void> publishUnlessStopped(ProcessRecord known) {
+	private void restored(ProcessRecord known) {
 		ProcessRecord restored = this.registry.get(known.id());
-		if (restored != null && this.registry.hasTombstone(restored)) {
-			return this.directory.change(List.of(new SlotOperation.MarkRemoved(restored.id(), restored.incarnation())))
-				.thenRun(() -> this.registry.correct(
-						RegistryChange.removal(restored.id(), restored.revision(), restored.incarnation()),
-						restored.revision()));
-		}
-		if (restored != null) {
+		if (restored != null && !this.registry.hasTombstone(restored)) {
 			this.synchronizer.publish(List.of(RegistryChange.of(restored)));
 		}
-		return CompletableFuture.completedStage(null);
+		watchForStop(known, this.context.now() + LOSS_PERIOD.toNanos());
+	}
+
+	/**
+	 * Remove a restored process again if the news of its stop arrives. That news has a
+	 * lower revision than the restored record, and only leaves a tombstone in the
+	 * registry.
+	 */
+	private void watchForStop(ProcessRecord known, long deadline) {
+		ProcessRecord current = this.registry.get(known.id());
+		if (current == null || current.incarnation() != known.incarnation() || this.context.now() - deadline > 0) {
+			return;
+		}
+		if (this.registry.hasTombstone(known)) {
+			this.directory.change(List.of(new SlotOperation.MarkRemoved(known.id(), known.incarnation())))
+				.thenAccept((replies) -> replies.forEach((id, reply) -> {
+					if (reply.outcome().present() != null) {
+						this.synchronizer.applyAndPublish(
+								List.of(RegistryChange.removal(id, reply.outcome().revision(), known.incarnation())));
+					}
+				}));
+		}
+		this.context.later(WATCH_INTERVAL, () -> watchForStop(known, deadline));
 	}
 
 	/**
