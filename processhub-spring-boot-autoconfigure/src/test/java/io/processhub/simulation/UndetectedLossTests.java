@@ -95,6 +95,7 @@ class UndetectedLossTests {
 			.filter((member) -> member.hub().localNode().id().equals(this.record.node()))
 			.findFirst()
 			.orElseThrow();
+		// A paused owner or backup would delay the restoration until after the stop
 		SimulatedMember stopping = this.cluster.members()
 			.stream()
 			.filter((member) -> member != host && member != member.side().owner(SLOT)

@@ -133,9 +133,9 @@ final class UndetectedLosses {
 	}
 
 	/**
-	 * Remove a restored process again if the news of its stop arrives. That news has a
-	 * lower revision than the restored record, and only leaves a tombstone in the
-	 * registry.
+	 * Remove a restored process again if another node reports that it has stopped the
+	 * process. The reported removal has a lower revision than the restored record, and
+	 * only leaves a tombstone in the registry.
 	 */
 	private void watchForStop(ProcessRecord known, long deadline) {
 		ProcessRecord current = this.registry.get(known.id());
