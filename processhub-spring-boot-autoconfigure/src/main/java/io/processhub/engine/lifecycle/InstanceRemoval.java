@@ -71,7 +71,10 @@ public final class InstanceRemoval {
 		}
 		List<SlotOperation> removals = new ArrayList<>();
 		records.forEach((record) -> removals.add(new SlotOperation.Abandon(record.id(), record.epoch())));
-		return this.directory.change(removals).thenApply((replies) -> {
+		// The removal leaves no tombstone, so a restoration in flight would undo it
+		CompletionStage<Void> restored = this.synchronizer
+			.whenRestored(records.stream().map(ProcessRecord::id).toList());
+		return restored.thenCompose((done) -> this.directory.change(removals)).thenApply((replies) -> {
 			List<RegistryChange> changes = new ArrayList<>();
 			replies.forEach((id, reply) -> {
 				if (reply.done() || reply.outcome().present() == null) {

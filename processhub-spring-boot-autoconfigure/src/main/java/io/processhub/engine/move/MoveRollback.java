@@ -232,8 +232,9 @@ public final class MoveRollback {
 			if (waiting.isEmpty()) {
 				return CompletableFuture.completedStage(null);
 			}
-			return reassignLost(waiting).thenCompose(
-					(taken) -> MoveRollback.this.directory.read(waiting.keySet().stream().map(this.recordIds).toList()))
+			return reassignLost(waiting)
+				.thenCompose((taken) -> MoveRollback.this.synchronizer
+					.resolve(waiting.keySet().stream().map(this.recordIds).toList()))
 				.thenCompose((replies) -> resumeOrReroute(waiting, replies))
 				.exceptionallyCompose((failure) -> MoveRollback.this.context.retry(BACKOFF, () -> settle(waiting)));
 		}

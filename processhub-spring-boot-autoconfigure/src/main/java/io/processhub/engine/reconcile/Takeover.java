@@ -166,6 +166,9 @@ public final class Takeover {
 		Cluster cluster = this.nodes.cluster();
 		List<ProcessRecord> reassigned = new ArrayList<>();
 		for (ProcessRecord record : records) {
+			if (this.synchronizer.removeIfStopped(record)) {
+				continue;
+			}
 			ProcessRecord known = this.registry.get(record.id());
 			if (known != null && known.incarnation() == record.incarnation() && known.epoch() > record.epoch()
 					&& cluster.member(known.node()) != null) {

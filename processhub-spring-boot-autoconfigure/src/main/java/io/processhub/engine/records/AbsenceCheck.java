@@ -177,12 +177,14 @@ public final class AbsenceCheck {
 		}
 		return restoreRegistered(ids).thenCompose((registered) -> this.directory.read(ids))
 			.thenApply((directoryReplies) -> {
+				// A record that an earlier removal hides reaches the registry only later
+				Set<String> found = new HashSet<>();
 				directoryReplies.forEach((id, reply) -> {
-					if (reply.done()) {
-						this.synchronizer.learn(id, reply);
+					if (reply.done() && this.synchronizer.learn(id, reply) != null) {
+						found.add(id);
 					}
 				});
-				return ids.stream().filter((id) -> !isRegistered(id)).toList();
+				return ids.stream().filter((id) -> !found.contains(id) && !isRegistered(id)).toList();
 			});
 	}
 

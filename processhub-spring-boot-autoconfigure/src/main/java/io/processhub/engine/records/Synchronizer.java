@@ -514,9 +514,30 @@ public final class Synchronizer {
 		if (current == null && known != null && this.undetected.restoreIfRunning(known, slotRevision)) {
 			return known;
 		}
+		if (current != null && known == null && removeIfStopped(current)) {
+			return null;
+		}
 		this.registry.correct((current != null) ? RegistryChange.of(current) : RegistryChange.removal(id, slotRevision),
 				slotRevision);
 		return current;
+	}
+
+	/**
+	 * Repeat the removal of a record if this node knows that its process was stopped,
+	 * because the directory may have lost the removal.
+	 * @param current the record in the directory
+	 * @return whether the process was stopped
+	 */
+	public boolean removeIfStopped(ProcessRecord current) {
+		return this.undetected.removeIfStopped(current);
+	}
+
+	/**
+	 * Return a stage that completes when this node is no longer restoring the records of
+	 * the given local instances.
+	 */
+	public CompletionStage<Void> whenRestored(Collection<String> ids) {
+		return this.undetected.whenDecided(ids);
 	}
 
 	/**

@@ -89,8 +89,8 @@ final class UndetectedLosses {
 	}
 
 	/**
-	 * Return a future that completes when {@link #restoreIfRunning} has restored or
-	 * removed the records of the given processes.
+	 * Return a future that completes when {@link #restoreIfRunning} has decided about the
+	 * records of the given processes.
 	 */
 	CompletableFuture<Void> whenDecided(Collection<String> ids) {
 		return CompletableFuture
@@ -103,22 +103,27 @@ final class UndetectedLosses {
 		return this.directory.change(reportRevision(known.id()))
 			.thenCompose((refused) -> this.directory.removed(known.id(), List.of(known.incarnation())))
 			.thenCompose((removed) -> {
-				if (removed.isEmpty() && isRunning(known)) {
+				if (!removed.isEmpty() || !isRunning(known)) {
+					this.registry.correct(RegistryChange.removal(known.id(), slotRevision), slotRevision);
+				}
+				// A suspended instance only keeps its record in the registry until it
+				// resumes, because the target of its move may already run the process
+				else if (!this.supervisor.isSuspended(known.id(), 0)) {
 					return this.synchronizer.restoreAssignments(List.of(known)).thenRun(() -> restored(known));
 				}
-				this.registry.correct(RegistryChange.removal(known.id(), slotRevision), slotRevision);
 				return CompletableFuture.completedStage(null);
 			});
 	}
 
 	/**
-	 * Return whether the instance of a record runs here and shows that the record should
-	 * exist. The records of additional replicas and of passivated processes are dropped
-	 * without a tombstone, so their instances prove nothing.
+	 * Return whether the instance of a record is on this node and shows that the record
+	 * should exist. The instance may be starting, restarting or suspended for a move. The
+	 * records of additional replicas and of passivated processes are dropped without a
+	 * tombstone, so their instances prove nothing.
 	 */
 	private boolean isRunning(ProcessRecord known) {
 		String id = known.id();
-		return known.replicaNumber() == 0 && this.supervisor.isUp(id, known.epoch())
+		return known.replicaNumber() == 0 && this.supervisor.epoch(id) == known.epoch()
 				&& InstanceCheck.isContinued(this.supervisor.assignment(id), known)
 				&& !this.supervisor.supportsPassivation(id) && !this.registry.hasTombstone(known)
 				&& !this.registry.isRemovedAfter(id, known.revision());
@@ -152,6 +157,17 @@ final class UndetectedLosses {
 				}));
 		}
 		this.context.later(WATCH_INTERVAL, () -> watchForStop(known, deadline));
+	}
+
+	boolean removeIfStopped(ProcessRecord current) {
+		boolean stopped = current.replicaNumber() == 0 && this.registry.isRemovedAfter(current.id(), current.revision())
+				&& this.registry.hasTombstone(current);
+		if (stopped) {
+			// Do not publish the removal, because its new revision could hide a later
+			// process with the same id, which the slot has lost too
+			this.directory.change(List.of(new SlotOperation.MarkRemoved(current.id(), current.incarnation())));
+		}
+		return stopped;
 	}
 
 	/**
