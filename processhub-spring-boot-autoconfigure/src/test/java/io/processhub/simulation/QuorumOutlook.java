@@ -51,6 +51,8 @@ final class QuorumOutlook {
 
 	private long lastShortage = Long.MIN_VALUE;
 
+	private long lastUnconfirmed = Long.MIN_VALUE;
+
 	QuorumOutlook(SimulatedCluster cluster) {
 		this.cluster = cluster;
 	}
@@ -89,6 +91,9 @@ final class QuorumOutlook {
 	 * Sample the condition of the cluster. To be called several times per second.
 	 */
 	void observe() {
+		if (this.cluster.memberList().isUnconfirmed()) {
+			this.lastUnconfirmed = this.cluster.world().millis();
+		}
 		if (isShort()) {
 			this.lastShortage = this.cluster.world().millis();
 		}
@@ -119,6 +124,15 @@ final class QuorumOutlook {
 	 */
 	boolean wasShortSince(long millis) {
 		return this.lastShortage >= millis - 1000 || isShort();
+	}
+
+	/**
+	 * Return whether a call that began at the given time may be rejected for lack of a
+	 * quorum.
+	 */
+	boolean mayRejectSince(long millis) {
+		return wasShortSince(millis) || this.lastUnconfirmed >= millis - 1000
+				|| this.cluster.memberList().isUnconfirmed();
 	}
 
 	private boolean isShort() {

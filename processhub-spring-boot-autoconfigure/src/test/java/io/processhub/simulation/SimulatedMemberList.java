@@ -268,8 +268,16 @@ class SimulatedMemberList extends MemberListRow {
 		// Nodes that could not be admitted yet need the database to succeed the last
 		// member
 		boolean lastMemberLeaves = find(memberIds()).allMatch(SimulatedMember::isLeaving);
-		return isUnavailable() ? gone > 0 || lastMemberLeaves || isSuccessorUnknown() || isRemovalUnknown()
-				|| isOnlyMemberUnconfirmed() : 2 * gone > memberIds().size();
+		return isUnavailable() ? gone > 0 || lastMemberLeaves || isRemovalUnknown()
+				|| (memberIds().size() == 1 && isOnlyMemberUnconfirmed()) : 2 * gone > memberIds().size();
+	}
+
+	/**
+	 * Return whether calls may be rejected although the list has enough members, because
+	 * an outage has kept the nodes from confirming the list.
+	 */
+	boolean isUnconfirmed() {
+		return isUnavailable() && (isSuccessorUnknown() || isOnlyMemberUnconfirmed());
 	}
 
 	/**

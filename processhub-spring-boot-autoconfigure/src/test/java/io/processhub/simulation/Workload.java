@@ -527,7 +527,7 @@ final class Workload {
 		}
 		if (failure instanceof HubPartitionedException) {
 			return plan.hasQuorum() && (mayHaveMissedAnnouncements(caller, since) || this.cluster.troubledSince(since)
-					|| this.cluster.dividedSince(since) || this.cluster.quorum().wasShortSince(since));
+					|| this.cluster.dividedSince(since) || this.cluster.quorum().mayRejectSince(since));
 		}
 		if ((failure instanceof ProcessUnavailableException || failure instanceof CallTimeoutException)
 				&& plan.durability() == Durability.CLUSTER && this.cluster.quorum().wasShortSince(since)) {
