@@ -161,10 +161,9 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 		this.links = new SimulatedLinks(this, this.world, cluster.network());
 		this.messaging = cluster.plan().isConnected() ? new DirectMessaging("sim", this, this.links, this.links,
 				new DirectSettings(this.links, 0, this, executor, engineRandom, this.memory)) : null;
-		HubEnginePorts ports = new HubEnginePorts(this, directories.apply(this.directory),
-				(this.messaging != null) ? this.messaging : this, this, cluster.codec(), this, workers, executor,
-				Thread::new, engineRandom, LoadSource.IDLE, HubMonitor.NONE, HubObservations.NONE, Propagation.NONE,
-				executor,
+		HubEnginePorts ports = new HubEnginePorts(this, directories.apply(this.directory), this, this, cluster.codec(),
+				this, workers, executor, Thread::new, engineRandom, LoadSource.IDLE, HubMonitor.NONE,
+				HubObservations.NONE, Propagation.NONE, executor,
 				new HubEngineStore(cluster.store().withLocks(),
 						(task) -> later(this.random.nanosBetween(500, 20_000), task),
 						cluster.plan().hasDurableMessages() ? Accounts.POLICY : null,
@@ -575,7 +574,12 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	@Override
 	public void send(String member, Lane lane, int key, byte[] message) {
 		recordAddressee(member, message);
-		this.links.send(member, lane, key, message);
+		if (this.messaging != null) {
+			this.messaging.send(member, lane, key, message);
+		}
+		else {
+			this.links.send(member, lane, key, message);
+		}
 	}
 
 	private void recordAddressee(String member, byte[] message) {
@@ -606,7 +610,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 
 	@Override
 	public Registration receive(MessageReceiver handler) {
-		return take(handler);
+		return (this.messaging != null) ? this.messaging.receive(handler) : take(handler);
 	}
 
 	Registration take(MessageReceiver handler) {
