@@ -172,12 +172,14 @@ final class NodeSession {
 			.thenRun(this.hub.nodes::requireSupportedReleases)
 			.thenCompose((caughtUp) -> {
 				this.hub.supervisor.startPauseDetection();
+				// Processes can arrive and use the template before all nodes have replied
+				// to the announcement
+				this.joined = true;
 				this.hub.reconciler.start();
 				return taking ? this.hub.nodes.changeStatus(Status.UP) : CompletableFuture.completedStage(true);
 			})
 			.thenCompose((announced) -> {
 				this.status = Status.UP;
-				this.joined = true;
 				every(this.hub.settings.discoveryInterval(), () -> {
 					this.hub.nodes.announceAgain();
 					this.hub.trigger.sweep();
