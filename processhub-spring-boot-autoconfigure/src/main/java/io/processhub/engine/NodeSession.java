@@ -172,10 +172,10 @@ final class NodeSession {
 			.thenRun(this.hub.nodes::requireSupportedReleases)
 			.thenCompose((caughtUp) -> {
 				this.hub.supervisor.startPauseDetection();
+				this.hub.reconciler.start();
 				// Processes can arrive and use the template before all nodes have replied
 				// to the announcement
 				this.joined = true;
-				this.hub.reconciler.start();
 				return taking ? this.hub.nodes.changeStatus(Status.UP) : CompletableFuture.completedStage(true);
 			})
 			.thenCompose((announced) -> {
@@ -249,13 +249,17 @@ final class NodeSession {
 	}
 
 	/**
-	 * Start accepting processes, and start the configured processes.
+	 * Start accepting processes unless the node is drained, and start the configured
+	 * processes.
 	 */
 	CompletionStage<Void> takeProcesses() {
 		if (this.taking || !isUp()) {
 			return CompletableFuture.completedStage(null);
 		}
 		this.taking = true;
+		if (this.hub.nodes.isDrained()) {
+			return startConfigured();
+		}
 		return this.hub.nodes.changeStatus(Status.UP).thenCompose((announced) -> {
 			this.hub.trigger.sweep();
 			return startConfigured();

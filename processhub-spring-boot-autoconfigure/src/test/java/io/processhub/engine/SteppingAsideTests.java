@@ -130,6 +130,19 @@ class SteppingAsideTests {
 	}
 
 	@Test
+	void nodeThatIsDrainedBeforeItIsReadyStaysDrained() {
+		Member second = this.cluster.begin("m2");
+		this.cluster.await(second.engine.start(false));
+		this.cluster.await(second.hub.drain());
+		this.cluster.await(second.engine.takeProcesses());
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(second.hub.localProcesses()).isEmpty();
+		this.cluster.await(second.hub.undrain());
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(second.hub.localProcesses()).isNotEmpty();
+	}
+
+	@Test
 	void processesOfTheConfigurationStartWhenTheirNodeTakesThem() {
 		TestCluster other = new TestCluster();
 		other.configured = List.of(spec("configured"));
