@@ -63,11 +63,7 @@ class UndetectedLossTests {
 		}
 		this.cluster.crash(this.cluster.members().get(3));
 		run(10);
-		this.cluster.members()
-			.get(0)
-			.hub()
-			.start(List.of(ProcessSpec.of(ID, SimulationPlan.TYPE)), StartOptions.defaults());
-		run(1);
+		start();
 		call(1);
 		this.record = this.cluster.directory().get(ID);
 	}
@@ -192,21 +188,41 @@ class UndetectedLossTests {
 
 	@Test
 	void restoredProcessIsStoppedIfItsTombstoneWasEvictedAndTheStopArrivesLate() {
-		// A paused owner or backup would delay the restoration until after the stop
-		SimulatedMember stopping = bystander();
-		stopping.hub().stop(List.of(ID), StopOptions.defaults());
-		this.cluster.world().runUntil(() -> this.cluster.directory().isEmpty(), Duration.ofSeconds(1));
-		assertThat(this.cluster.directory()).isEmpty();
-		this.cluster.pause(stopping, Duration.ofMillis(2500));
-		execute(IntStream.rangeClosed(1, 512)
-			.mapToObj((incarnation) -> new SlotOperation.MarkRemoved(ID, incarnation))
-			.toArray(SlotOperation[]::new));
-		host().hub().call(ID, 2L, Object.class);
-		this.cluster.world().run(Duration.ofMillis(2400));
-		assertThat(this.cluster.directory()).containsKey(ID);
+		restoreDuringStop();
 		run(5);
 		assertThat(this.cluster.directory()).isEmpty();
 		assertThat(this.cluster.members()).allSatisfy((member) -> assertThat(member.hub().processes()).isEmpty());
+	}
+
+	@Test
+	void clusterProcessHasItsStateAtTheNextStartIfItsRecordAndItsNodeAreLost() {
+		loseRecord();
+		this.cluster.crash(host());
+		// Give the nodes time to delete the registers that they consider unused
+		run(300);
+		start();
+		assertThat(call(2).getNow(null)).hasFieldOrPropertyWithValue("messages", List.of(1L, 2L));
+	}
+
+	@Test
+	void storedProcessFailsOverIfItsRecordAndItsNodeAreLost() {
+		this.plan.durability = Durability.STORE;
+		startProcess();
+		loseRecord();
+		this.cluster.crash(host());
+		run(60);
+		assertThat(call(2).getNow(null)).hasFieldOrPropertyWithValue("messages", List.of(1L, 2L));
+	}
+
+	@Test
+	void laterProcessWithTheSameIdSurvivesTheLateStopOfARestoredProcess() {
+		restoreDuringStop();
+		// Replace the process before its node learns of the stop
+		execute(new SlotOperation.Remove(ID, 0), new SlotOperation.Claim(this.record.spec(), this.record.node(), 1));
+		run(15);
+		call(3);
+		run(15);
+		assertThat(call(4).getNow(null)).hasFieldOrPropertyWithValue("messages", List.of(3L, 4L));
 	}
 
 	@Test
@@ -231,6 +247,21 @@ class UndetectedLossTests {
 		this.plan.durability = durability;
 		this.plan.passivation = true;
 		startProcess();
+	}
+
+	private void restoreDuringStop() {
+		// A paused owner or backup would delay the restoration until after the stop
+		SimulatedMember stopping = bystander();
+		stopping.hub().stop(List.of(ID), StopOptions.defaults());
+		this.cluster.world().runUntil(() -> this.cluster.directory().isEmpty(), Duration.ofSeconds(1));
+		assertThat(this.cluster.directory()).isEmpty();
+		this.cluster.pause(stopping, Duration.ofMillis(2500));
+		execute(IntStream.rangeClosed(1, 512)
+			.mapToObj((incarnation) -> new SlotOperation.MarkRemoved(ID, incarnation))
+			.toArray(SlotOperation[]::new));
+		host().hub().call(ID, 2L, Object.class);
+		this.cluster.world().run(Duration.ofMillis(2400));
+		assertThat(this.cluster.directory()).containsKey(ID);
 	}
 
 	private SimulatedMember host() {
@@ -273,6 +304,14 @@ class UndetectedLossTests {
 			.filter((member) -> member.copies().containsKey(SLOT))
 			.map((member) -> member.copies().get(SLOT))
 			.toList();
+	}
+
+	private void start() {
+		this.cluster.members()
+			.get(0)
+			.hub()
+			.start(List.of(ProcessSpec.of(ID, SimulationPlan.TYPE)), StartOptions.defaults());
+		run(1);
 	}
 
 	private void stop() {
