@@ -176,7 +176,7 @@ final class NodeSession {
 				// Processes can arrive and use the template before all nodes have replied
 				// to the announcement
 				this.joined = true;
-				return taking ? this.hub.nodes.changeStatus(Status.UP) : CompletableFuture.completedStage(true);
+				return taking ? this.hub.nodes.acceptProcesses() : CompletableFuture.completedStage(true);
 			})
 			.thenCompose((announced) -> {
 				this.status = Status.UP;
@@ -257,10 +257,7 @@ final class NodeSession {
 			return CompletableFuture.completedStage(null);
 		}
 		this.taking = true;
-		if (this.hub.nodes.isDrained()) {
-			return startConfigured();
-		}
-		return this.hub.nodes.changeStatus(Status.UP).thenCompose((announced) -> {
+		return this.hub.nodes.acceptProcesses().thenCompose((announced) -> {
 			this.hub.trigger.sweep();
 			return startConfigured();
 		});

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -44,6 +45,22 @@ class JoiningNodeTests {
 		CompletableFuture<Object> reply = joining.hub().call("p", 1L, Object.class);
 		world.run(Duration.ofSeconds(2));
 		assertThat(reply).isCompleted();
+	}
+
+	@Test
+	void nodeThatIsDrainedWhileItJoinsStaysDrained() {
+		SimulatedWorld world = new SimulatedWorld(1);
+		SimulatedCluster cluster = new SimulatedCluster(world, new StoreQuorumPlan(Durability.STORE, 2));
+		SimulatedMember first = cluster.join("n1");
+		world.run(Duration.ofSeconds(3));
+		SimulatedMember joining = cluster.join("n2");
+		assertThat(world.runUntil(() -> first.hub().nodes().size() == 2, Duration.ofSeconds(10))).isTrue();
+		assertThat(joining.isUp()).isFalse();
+		CompletableFuture<Void> drained = first.hub().drain("n2");
+		world.run(Duration.ofSeconds(5));
+		assertThat(drained).isCompleted();
+		assertThat(joining.isUp()).isTrue();
+		assertThat(first.hub().takesProcesses(joining.hub().localNode())).isFalse();
 	}
 
 }

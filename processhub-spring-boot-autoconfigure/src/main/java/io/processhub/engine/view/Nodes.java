@@ -336,6 +336,20 @@ public final class Nodes {
 	}
 
 	/**
+	 * Start accepting processes, unless this node has already stepped aside.
+	 * @return see {@link #announce()}
+	 */
+	public CompletableFuture<Boolean> acceptProcesses() {
+		synchronized (this) {
+			if (!this.steppedAside) {
+				this.self = this.self.with(Status.UP);
+			}
+		}
+		refresh();
+		return announce();
+	}
+
+	/**
 	 * Stop accepting processes. This node accepts them again if no other node does.
 	 * @return see {@link #announce()}
 	 */
