@@ -200,6 +200,7 @@ class UndetectedLossTests {
 		this.cluster.crash(host());
 		// Give the nodes time to delete the registers that they consider unused
 		run(300);
+		assertThat(this.cluster.directory()).isEmpty();
 		start();
 		assertThat(call(2).getNow(null)).hasFieldOrPropertyWithValue("messages", List.of(1L, 2L));
 	}
