@@ -66,6 +66,24 @@ record ClusterReplacement(Instant time, List<String> members) {
 				.allMatch((member) -> faults.stream().anyMatch((fault) -> silences(fault, member, alive))));
 	}
 
+	/**
+	 * Return whether this replacement explains a violation of a {@code CLUSTER} process.
+	 * The state of the replaced members is lost, and they keep replying from that state
+	 * until they reach the database again.
+	 * @param start the start of the schedule
+	 */
+	boolean explains(Violation violation, List<Step> schedule, Instant start) {
+		Operation read = violation.operation();
+		if (violation.kind() != Violation.Kind.STALE || read == null) {
+			return violation.kind() == Violation.Kind.LOST;
+		}
+		Instant sent = read.sentAt();
+		List<Fault> faults = faultsAt(sent, schedule, start);
+		return sent.isAfter(this.time) && this.members.stream()
+			.filter((member) -> read.text().contains(" on " + member + " "))
+			.anyMatch((member) -> faults.stream().anyMatch((fault) -> cutsOffFromDatabase(fault, member)));
+	}
+
 	private static List<Fault> faultsAt(Instant time, List<Step> schedule, Instant start) {
 		List<Fault> faults = new ArrayList<>();
 		for (Step step : schedule) {
@@ -80,16 +98,20 @@ record ClusterReplacement(Instant time, List<String> members) {
 		return faults;
 	}
 
-	private static boolean silences(Fault fault, String member, Collection<String> alive) {
+	private static boolean cutsOffFromDatabase(Fault fault, String member) {
 		if (fault instanceof NetworkFault network) {
 			return network.blocks()
 				.stream()
 				.anyMatch((block) -> block.to() == Fault.DATABASE_HOST && isOn(block.from(), member));
 		}
+		return fault.type() == FaultType.DATABASE_CRASH;
+	}
+
+	private static boolean silences(Fault fault, String member, Collection<String> alive) {
 		if (endsNode(fault) && alive.contains(member)) {
 			return false;
 		}
-		return fault instanceof NodeFault node && (node.node() == Fault.DATABASE_HOST || isOn(node.node(), member));
+		return cutsOffFromDatabase(fault, member) || (fault instanceof NodeFault node && isOn(node.node(), member));
 	}
 
 	private static boolean endsNode(Fault fault) {

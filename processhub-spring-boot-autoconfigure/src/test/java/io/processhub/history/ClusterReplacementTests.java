@@ -5,6 +5,7 @@
 
 package io.processhub.history;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -63,6 +64,23 @@ class ClusterReplacementTests {
 						new Block(2, Fault.DATABASE_HOST, Traffic.DROP_ALL)));
 		assertThat(explains(outage, 36, "n1-1")).isFalse();
 		assertThat(explains(new NodeFault(FaultType.DATABASE_CRASH, Fault.DATABASE_HOST), 36, "n1-1")).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "STALE, DATABASE_CUT, n1-1, 200, true", "STALE, DATABASE_CUT, n1-1, 50, false",
+			"STALE, DATABASE_CUT, n1-1, 400, false", "STALE, DATABASE_CUT, n1-10, 200, false",
+			"STALE, DATABASE_CUT, n2-2, 200, false", "STALE, PAUSE, n1-1, 200, false",
+			"REORDERED, DATABASE_CUT, n1-1, 200, false" })
+	void staleReplyIsExplainedOnlyWhileAReplacedMemberIsCutOffFromTheDatabase(Violation.Kind kind, FaultType type,
+			String replier, int second, boolean explained) {
+		Fault fault = (type == FaultType.PAUSE) ? new NodeFault(type, 1)
+				: new NetworkFault(type, List.of(new Block(1, Fault.DATABASE_HOST, Traffic.DROP_ALL)));
+		Instant start = Instant.now();
+		long sent = System.nanoTime() + Duration.ofSeconds(second).toNanos();
+		Operation read = new Operation("read", sent, sent, "0 0 on " + replier + " epoch 1");
+		List<Step> schedule = List.of(new Step(0, true, fault), new Step(300, false, fault));
+		ClusterReplacement replacement = new ClusterReplacement(start.plusSeconds(100), List.of("n1-1"));
+		assertThat(replacement.explains(new Violation(kind, "list", read), schedule, start)).isEqualTo(explained);
 	}
 
 	private static boolean explains(Fault fault, int second, String... members) {

@@ -62,15 +62,10 @@ final class HistoryRun {
 	private final List<Violation> violations = new ArrayList<>();
 
 	/**
-	 * The {@code CLUSTER} workloads of this round, if the round had a
-	 * {@link ClusterReplacement}.
+	 * The violations that a {@link ClusterReplacement} has caused, which the next round
+	 * finds again.
 	 */
-	private final Set<Workload> replaced = new HashSet<>();
-
-	/**
-	 * The losses that a replacement has caused, which the next round finds again.
-	 */
-	private final Set<Violation> acceptedLosses = new HashSet<>();
+	private final Set<Violation> accepted = new HashSet<>();
 
 	private List<Workload> previous = List.of();
 
@@ -164,28 +159,32 @@ final class HistoryRun {
 			deadline = awaitCompleteCluster();
 		}
 		this.workflowCount += workflows.acknowledged();
-		checkReplacements(start, inMemory);
+		List<ClusterReplacement> explained = checkReplacements(start);
 		Stream.concat(workloads.stream(), this.previous.stream())
-			.forEach((workload) -> await(deadline, () -> check(workload)));
+			.forEach((workload) -> await(deadline,
+					() -> check(workload, inMemory.contains(workload) ? explained : List.of(), start)));
 		if (this.violations.isEmpty()) {
 			this.journal.event("Round %d is correct and complete %d s after its last fault; %s so far", this.round,
 					RECOVERY_TIMEOUT.minusNanos(deadline - System.nanoTime()).toSeconds(), this.journal.statistics());
 			this.previous.forEach((workload) -> Concurrently.map(workload.ids(),
 					(id) -> this.cluster.nodes().get(0).ask("stop", id)));
 			this.previous = workloads;
-			this.replaced.clear();
 			// The next round may kill other nodes, so the backups must be complete
 			awaitCompleteCluster();
 		}
 	}
 
-	private void checkReplacements(Instant start, List<Workload> inMemory) throws IOException {
+	/**
+	 * Check the replacements of this round, and return those that its faults explain.
+	 */
+	private List<ClusterReplacement> checkReplacements(Instant start) throws IOException {
+		List<ClusterReplacement> explained = new ArrayList<>();
 		for (Node node : this.cluster.nodes()) {
 			for (ClusterReplacement replacement : node.replacementsSince(start)) {
 				this.replacements++;
 				if (replacement.isExplainedBy(this.schedule, start, this.cluster.nodeNames())) {
 					this.journal.event("%s has replaced the unresponsive members %s", node, replacement.members());
-					this.replaced.addAll(inMemory);
+					explained.add(replacement);
 				}
 				else {
 					this.violations.add(new Violation(Violation.Kind.LOST,
@@ -193,16 +192,17 @@ final class HistoryRun {
 				}
 			}
 		}
+		return explained;
 	}
 
-	private List<Violation> check(Workload workload) {
+	private List<Violation> check(Workload workload, List<ClusterReplacement> replacements, Instant start) {
 		List<Violation> found = workload.check();
-		if (this.replaced.contains(workload)) {
+		for (ClusterReplacement replacement : replacements) {
 			found.stream()
-				.filter((violation) -> violation.kind() == Violation.Kind.LOST)
-				.forEach(this.acceptedLosses::add);
+				.filter((violation) -> replacement.explains(violation, this.schedule, start))
+				.forEach(this.accepted::add);
 		}
-		return found.stream().filter((violation) -> !this.acceptedLosses.contains(violation)).toList();
+		return found.stream().filter((violation) -> !this.accepted.contains(violation)).toList();
 	}
 
 	private List<Workload> createClusterWorkloads(String suffix) {

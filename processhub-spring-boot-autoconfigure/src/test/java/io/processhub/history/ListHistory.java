@@ -167,8 +167,9 @@ final class ListHistory {
 					longest = (longest == null || witness.size() > longest.size()) ? witness : longest;
 				}
 				if (longest != null && claim.size() < longest.size()) {
-					report(claim.violation(), "had %d values for %s, but already %d after %s", claim.size(),
-							claim.operation(), longest.size(), longest.operation());
+					String description = "%s had %d values for %s, but already %d after %s".formatted(
+							ListHistory.this.id, claim.size(), claim.operation(), longest.size(), longest.operation());
+					this.violations.add(new Violation(claim.violation(), description, claim.operation()));
 				}
 			}
 		}

@@ -5,6 +5,8 @@
 
 package io.processhub.history;
 
+import java.time.Instant;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -19,6 +21,10 @@ import org.springframework.util.Assert;
  * @param reply the reply, or {@code null} if the request failed or timed out
  */
 record Operation(String description, long sent, long completed, @Nullable String reply) {
+
+	Instant sentAt() {
+		return Instant.now().minusNanos(System.nanoTime() - this.sent);
+	}
 
 	boolean isAcknowledged() {
 		return this.reply != null;

@@ -5,13 +5,20 @@
 
 package io.processhub.history;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An observation that contradicts a guarantee.
  *
  * @param kind the guarantee that is violated
  * @param description the process and the requests that show it
+ * @param operation the operation that found an outdated list, if any
  */
-record Violation(Kind kind, String description) {
+record Violation(Kind kind, String description, @Nullable Operation operation) {
+
+	Violation(Kind kind, String description) {
+		this(kind, description, null);
+	}
 
 	@Override
 	public String toString() {
