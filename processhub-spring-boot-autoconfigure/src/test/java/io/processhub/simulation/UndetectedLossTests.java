@@ -151,16 +151,7 @@ class UndetectedLossTests {
 		this.plan.durability = durability;
 		startProcess();
 		stop();
-		loseSlot();
-		// Reach the revision of the removal again, as changes of other processes would
-		String other = IntStream.range(0, 100_000)
-			.mapToObj((number) -> "other" + number)
-			.filter((id) -> Slots.of(id) == SLOT)
-			.findFirst()
-			.orElseThrow();
-		execute(new SlotOperation.Restore(this.record),
-				new SlotOperation.Claim(this.record.spec().withId(other), this.record.node(), 1),
-				new SlotOperation.Remove(other, 0));
+		loseRemoval();
 		if (crash) {
 			this.cluster.crash(host());
 		}
@@ -168,6 +159,20 @@ class UndetectedLossTests {
 		assertThat(this.cluster.ledger().running()).isEmpty();
 		assertThat(this.cluster.directory()).isEmpty();
 		assertThat(this.cluster.members()).allSatisfy((member) -> assertThat(member.hub().processes()).isEmpty());
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "CLUSTER", "STORE" })
+	void durableProcessStaysStoppedIfItsRemovalIsLostAfterThePurgeInterval(Durability durability) {
+		this.plan.durability = durability;
+		startProcess();
+		stop();
+		// The registries keep a tombstone for at most two purge intervals
+		run(40);
+		loseRemoval();
+		this.cluster.world().runUntil(() -> !this.cluster.ledger().running().isEmpty(), Duration.ofSeconds(30));
+		assertThat(this.cluster.ledger().running()).isEmpty();
+		assertThat(this.cluster.directory()).isEmpty();
 	}
 
 	@Test
@@ -212,6 +217,7 @@ class UndetectedLossTests {
 		loseRecord();
 		this.cluster.crash(host());
 		run(60);
+		assertThat(this.cluster.ledger().running()).containsOnlyKeys(ID);
 		assertThat(call(2).getNow(null)).hasFieldOrPropertyWithValue("messages", List.of(1L, 2L));
 	}
 
@@ -289,6 +295,19 @@ class UndetectedLossTests {
 		loseSlot();
 		// Reach the lost revision again, as the starts of other processes would
 		execute(new SlotOperation.Restore(this.record), new SlotOperation.Abandon(ID, this.record.epoch()));
+	}
+
+	private void loseRemoval() {
+		loseSlot();
+		// Reach the revision of the removal again, as changes of other processes would
+		String other = IntStream.range(0, 100_000)
+			.mapToObj((number) -> "other" + number)
+			.filter((id) -> Slots.of(id) == SLOT)
+			.findFirst()
+			.orElseThrow();
+		execute(new SlotOperation.Restore(this.record),
+				new SlotOperation.Claim(this.record.spec().withId(other), this.record.node(), 1),
+				new SlotOperation.Remove(other, 0));
 	}
 
 	private void loseSlot() {
