@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.directory.Slots;
 import io.processhub.simulation.Coverage.Check;
 
 /**
@@ -96,7 +97,13 @@ final class AnsweredCalls {
 		Map<Long, Observation> observations = this.observed.computeIfAbsent(id, (key) -> new TreeMap<>());
 		for (long each : reply.messages()) {
 			Observation observation = observations.computeIfAbsent(each, (key) -> new Observation(reply));
-			observation.sides.putIfAbsent(history(reply.side()), this.cluster.world().now());
+			boolean first = observation.sides.putIfAbsent(history(reply.side()), this.cluster.world().now()) == null;
+			if (first && !change) {
+				observation.onlyReadFrom.put(reply.side(), reply.member());
+			}
+			else if (change || observation.onlyReadFrom.get(reply.side()) != reply.member()) {
+				observation.onlyReadFrom.remove(reply.side());
+			}
 			observation.answered |= change && each == message;
 		}
 	}
@@ -256,10 +263,27 @@ final class AnsweredCalls {
 		}
 	}
 
+	/**
+	 * Record that a member has crashed during a merge, before delivering its copy of a
+	 * slot that its new side had lost. A read saves nothing, so the side still lacks the
+	 * messages that callers have only read from that member.
+	 */
+	void returningSlotLost(int slot, SimulatedMember member) {
+		for (String id : this.observed.keySet()) {
+			if (!this.plan.hasOneHistory() && Slots.of(id) == slot && !member.side().hasState(id)) {
+				drop(id, member.side(), (observation) -> observation.onlyReadFrom.get(member.side()) == member);
+			}
+		}
+	}
+
 	private void drop(String id, SimulatedSide side) {
+		drop(id, side, (observation) -> true);
+	}
+
+	private void drop(String id, SimulatedSide side, Predicate<Observation> lost) {
 		Map<Long, Observation> observations = this.observed.get(id);
 		if (observations != null) {
-			observations.values().forEach((observation) -> observation.sides.remove(side));
+			observations.values().stream().filter(lost).forEach((observation) -> observation.sides.remove(side));
 			observations.values().removeIf((observation) -> observation.sides.isEmpty());
 		}
 	}
@@ -312,6 +336,11 @@ final class AnsweredCalls {
 		 * The histories that contain the message, and since when.
 		 */
 		private final Map<Object, Long> sides = new HashMap<>();
+
+		/**
+		 * The sides on which callers have seen the message only in reads from one member.
+		 */
+		private final Map<SimulatedSide, SimulatedMember> onlyReadFrom = new HashMap<>();
 
 		/**
 		 * Whether the message is an answered call that is yet to be counted as checked.

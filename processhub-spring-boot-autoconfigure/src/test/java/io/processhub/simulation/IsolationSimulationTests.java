@@ -89,6 +89,12 @@ class IsolationSimulationTests {
 		assertThat(SimulationRun.of(plan.course(1798735809), plan).failure()).isNull();
 	}
 
+	@Test
+	void invariantsHoldIfTheLastCopyOfAStateIsReadAndThenLostDuringAMerge() {
+		SimulationPlan plan = slowWorkers(Durability.CLUSTER, false);
+		assertThat(SimulationRun.of(plan.course(1798875971), plan).failure()).isNull();
+	}
+
 	private static SimulationPlan slowWorkers(Durability durability, boolean hotSwap) {
 		return new SimulationPlan() {
 

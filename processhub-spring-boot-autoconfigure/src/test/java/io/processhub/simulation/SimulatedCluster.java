@@ -102,13 +102,13 @@ final class SimulatedCluster {
 
 	private int merges;
 
-	private int merging;
-
 	private int disturbances;
 
 	private int unnoticedCrashes;
 
 	private final List<Split> splits = new ArrayList<>();
+
+	private final List<SlotTransfer> merging = new ArrayList<>();
 
 	SimulatedCluster(SimulatedWorld world, SimulationPlan plan) {
 		this.world = world;
@@ -210,7 +210,7 @@ final class SimulatedCluster {
 	 * Return whether all members are on one side, and nothing is on its way there.
 	 */
 	boolean isWhole() {
-		return sides().size() <= 1 && this.merging == 0
+		return sides().size() <= 1 && this.merging.isEmpty()
 				&& this.members.values().stream().allMatch((member) -> member.isAwake() && isAware(member.side()));
 	}
 
@@ -238,7 +238,7 @@ final class SimulatedCluster {
 	}
 
 	boolean isMerging() {
-		return this.merging > 0;
+		return !this.merging.isEmpty();
 	}
 
 	boolean wasDividedWithin(long millis) {
@@ -384,6 +384,11 @@ final class SimulatedCluster {
 		this.quorum.crashed(member);
 		gone(member);
 		this.ledger.died(member);
+		for (SlotTransfer transfer : this.merging) {
+			if (transfer.holder() == member && member.side().begunAnew().contains(transfer.slot())) {
+				this.ledger.answered().returningSlotLost(transfer.slot(), member);
+			}
+		}
 		this.world.at(this.random.between(10_000, 400_000), () -> {
 			this.unnoticedCrashes--;
 			remove(member);
@@ -667,14 +672,12 @@ final class SimulatedCluster {
 			this.ledger.winnerJoins(smaller, greater);
 		}
 		this.ledger.dissolved(smaller);
-		List<Runnable> arrivals = new ArrayList<>();
+		List<SlotTransfer> transfers = new ArrayList<>();
 		for (int slot = 0; slot < Slots.COUNT; slot++) {
 			SimulatedMember owner = smaller.owner(slot);
 			Slot copy = (owner != null) ? owner.copies().get(slot) : null;
 			if (owner != null && copy != null) {
-				int number = slot;
-				Slot data = SlotCopies.of(copy);
-				arrivals.add(() -> mergeSlot(owner, number, data));
+				transfers.add(new SlotTransfer(owner, slot, SlotCopies.of(copy)));
 			}
 		}
 		smaller.dissolve();
@@ -684,9 +687,9 @@ final class SimulatedCluster {
 			this.byUuid.put(member.local(), member);
 			this.board.replay(member);
 		}
-		arrivals.forEach((arrival) -> {
-			this.merging++;
-			this.world.at(this.world.random(Concern.MIGRATION).between(20_000, 1_500_000), arrival);
+		transfers.forEach((transfer) -> {
+			this.merging.add(transfer);
+			this.world.at(this.world.random(Concern.MIGRATION).between(20_000, 1_500_000), () -> mergeSlot(transfer));
 		});
 	}
 
@@ -694,25 +697,26 @@ final class SimulatedCluster {
 	 * Bring the data of a slot from the smaller side to where its holder is now. They are
 	 * lost with the holder.
 	 */
-	private void mergeSlot(SimulatedMember holder, int slot, Slot data) {
+	private void mergeSlot(SlotTransfer transfer) {
+		SimulatedMember holder = transfer.holder();
+		int slot = transfer.slot();
 		SimulatedSide side = holder.side();
 		SimulatedMember owner = side.owner(slot);
 		SimulatedMember backup = side.backup(slot);
 		boolean awake = holder.isAwake() && owner != null && owner.isAwake() && owner.side() == side
 				&& (backup == null || (backup.isAwake() && backup.side() == side)) && this.network.isUp(holder, owner);
 		if (!awake && holder.isAlive()) {
-			this.world.at(this.world.random(Concern.MIGRATION).between(20_000, 500_000),
-					() -> mergeSlot(holder, slot, data));
+			this.world.at(this.world.random(Concern.MIGRATION).between(20_000, 500_000), () -> mergeSlot(transfer));
 			return;
 		}
-		this.merging--;
+		this.merging.remove(transfer);
 		this.lastDivision = this.world.millis();
 		if (side.begunAnew().contains(slot) || !holder.isAlive()) {
 			this.outdated.accept(Set.of(slot));
 		}
 		if (holder.isAlive() && owner != null) {
 			Slot merged = SlotCopies.of(owner.copies().computeIfAbsent(slot, (key) -> new Slot()));
-			merged.merge(data);
+			merged.merge(transfer.data());
 			owner.copies().put(slot, merged);
 			if (backup != null) {
 				backup.copies().put(slot, SlotCopies.of(merged));
@@ -763,6 +767,13 @@ final class SimulatedCluster {
 	enum Direction {
 
 		INBOUND, OUTBOUND, BOTH
+
+	}
+
+	/**
+	 * The copy of a slot that a member brings along into a merge.
+	 */
+	private record SlotTransfer(SimulatedMember holder, int slot, Slot data) {
 
 	}
 

@@ -102,6 +102,21 @@ final class SimulatedSide {
 		return records.isEmpty() ? null : records.get(0);
 	}
 
+	/**
+	 * Return whether a living member of this side has a state of a process in its copy of
+	 * the directory slot.
+	 */
+	boolean hasState(String id) {
+		SlotCommand read = new SlotCommand.ReadWithCheckpoints(List.of(id), List.of(id));
+		for (SimulatedMember member : ownMembers()) {
+			Slot copy = member.isAlive() ? member.copies().get(Slots.of(id)) : null;
+			if (copy != null && copy.execute(read).records().stream().anyMatch((each) -> each.handover() != null)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
 	boolean isSafe() {
 		return this.unsettled == 0;
 	}
