@@ -5,7 +5,10 @@
 
 package io.processhub.cluster.hazelcast.membership;
 
+import java.time.Duration;
+
 import com.hazelcast.cluster.Cluster;
+import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.config.TopicConfig;
@@ -29,6 +32,13 @@ public final class ShutdownAnnouncer implements HazelcastInstanceAware, Lifecycl
 	private static final Log logger = LogFactory.getLog(ShutdownAnnouncer.class);
 
 	private static final String TOPIC = "processhub.shutdowns";
+
+	/**
+	 * The time that a lite member allows for the delivery of its announcement. Other
+	 * members need no delay, because they migrate their partitions before they
+	 * disconnect.
+	 */
+	private static final Duration LITE_MEMBER_DELAY = Duration.ofMillis(500);
 
 	private final ShutdownLogFilter filter = new ShutdownLogFilter();
 
@@ -55,8 +65,15 @@ public final class ShutdownAnnouncer implements HazelcastInstanceAware, Lifecycl
 	public static void announce(HazelcastInstance instance) {
 		try {
 			if (instance.getUserContext().containsKey(TOPIC)) {
-				instance.getTopic(TOPIC).publish(instance.getCluster().getLocalMember().getUuid().toString());
+				Member member = instance.getCluster().getLocalMember();
+				instance.getTopic(TOPIC).publish(member.getUuid().toString());
+				if (member.isLiteMember()) {
+					Thread.sleep(LITE_MEMBER_DELAY.toMillis());
+				}
 			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
 		}
 		catch (RuntimeException ex) {
 			logger.debug("Could not announce the shutdown of this member", ex);

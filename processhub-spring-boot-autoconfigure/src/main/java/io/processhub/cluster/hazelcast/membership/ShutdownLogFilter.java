@@ -31,6 +31,8 @@ public final class ShutdownLogFilter {
 	private static final List<Pattern> LATE_MESSAGES = Stream
 		.of("No Invocation found for .* sent from %s", "Cannot send response: .*? to %s", "Received .* => Sender: %s!",
 				" from %s\\. Ignoring incoming state!", "Ignoring shutdown request from %s because it is not a member",
+				"Received shutdown (?:request|response) from %s but .* master",
+				" on completed future\\. .*MemberLeftException: Member %s",
 				", caller: %s, partitionId: -1, operation: com\\.hazelcast\\.internal\\.partition\\.")
 		.map((warning) -> Pattern.compile(warning.formatted("(\\[\\S+]:\\d+)")))
 		.toList();
@@ -49,14 +51,21 @@ public final class ShutdownLogFilter {
 		if (this.shutdowns.size() == MAX_SHUTDOWNS) {
 			this.shutdowns.remove(0);
 		}
-		this.shutdowns.add(new Shutdown(cluster, uuid, address));
+		Member successor = cluster.getMembers()
+			.stream()
+			.dropWhile((member) -> !member.getUuid().toString().equals(uuid))
+			.skip(1)
+			.findFirst()
+			.orElse(null);
+		this.shutdowns.add(new Shutdown(cluster, uuid, address, successor));
 	}
 
 	public boolean isExpected(String warning) {
-		if (warning.contains("Future.complete(Object) on completed future.")) {
+		if (warning.contains("Future.complete(Object) on completed future.")
+				&& warning.contains("HazelcastInstanceNotActiveException")) {
 			// The shutdown of this member has failed an invocation that had just received
 			// its response
-			return this.shuttingDown && warning.contains("HazelcastInstanceNotActiveException");
+			return this.shuttingDown;
 		}
 		if (warning.endsWith(" is not migrating")) {
 			// The shutdown of this member has reset the flag that its last migration was
@@ -85,8 +94,22 @@ public final class ShutdownLogFilter {
 			// The previous master is still the first in the member list
 			return shutdown.cluster().getMembers().stream().limit(1).anyMatch(shutdown::isOf);
 		}
-		return warning.endsWith(shutdown.uuid() + " is suspected to be dead for reason: No connection")
-				|| (warning.contains("remoteUuid=" + shutdown.uuid()) && warning.contains(" closed. Reason: "));
+		if (warning.endsWith(" not the master known by migration system.")) {
+			// The first request of the new master has overtaken its member list, and the
+			// new master retries that request
+			Member successor = shutdown.successor();
+			return successor != null && warning.contains(successor.getAddress() + " requested ")
+					&& shutdown.cluster().getMembers().contains(successor);
+		}
+		if (warning.contains("Received suspected members: [Member " + shutdown.address() + " - " + shutdown.uuid())) {
+			// A heartbeat has reported the departure before the master noticed it. A
+			// comma precedes any further suspect
+			return !warning.contains(", Member ");
+		}
+		if (warning.endsWith(" is suspected to be dead for reason: No connection")) {
+			return warning.contains(shutdown.uuid());
+		}
+		return warning.contains("remoteUuid=" + shutdown.uuid()) && warning.contains(" closed. Reason: ");
 	}
 
 	/**
@@ -101,7 +124,7 @@ public final class ShutdownLogFilter {
 			.orElse(null);
 	}
 
-	private record Shutdown(Cluster cluster, String uuid, Address address) {
+	private record Shutdown(Cluster cluster, String uuid, Address address, @Nullable Member successor) {
 
 		boolean isOf(Member member) {
 			return this.uuid.equals(member.getUuid().toString());

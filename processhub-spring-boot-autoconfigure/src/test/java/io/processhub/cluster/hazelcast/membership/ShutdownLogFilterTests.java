@@ -7,28 +7,35 @@ package io.processhub.cluster.hazelcast.membership;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.hazelcast.cluster.Address;
+import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.TopicConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.logging.ILogger;
+import com.hazelcast.logging.LogEvent;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
 
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.cluster.hazelcast.TestMembers;
@@ -78,6 +85,47 @@ class ShutdownLogFilterTests {
 		assertThat(this.warnings).anyMatch((warning) -> warning.contains("Removing connection to endpoint " + address));
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void earlyRequestOfANewMasterIsWarnedOfOnlyAfterACrash(boolean crash) {
+		// A lite member leaves without migrations, which the lock below would block
+		HazelcastInstance master = start(this.members.config().setLiteMember(true));
+		HazelcastInstance second = start(this.members.config());
+		HazelcastInstance third = start(this.members.config());
+		Awaitility.await().until(() -> third.getPartitionService().getPartition(0).getOwner() != null);
+		awaitSize(3, master, second, third);
+		collectWarnings(third);
+		String rejection = "requested our partition table";
+		CompletableFuture<LogEvent> rejected = new CompletableFuture<>();
+		third.getLoggingService().addLogListener(java.util.logging.Level.WARNING, (event) -> {
+			if (event.getLogRecord().getMessage().contains(rejection)) {
+				rejected.complete(event);
+			}
+		});
+		// The partition service needs this lock to learn of the new master
+		Lock lock = partitionServiceLock(third);
+		lock.lock();
+		try {
+			if (crash) {
+				master.getLifecycleService().terminate();
+			}
+			else {
+				shutDown(master);
+			}
+			assertThat(rejected).succeedsWithin(Duration.ofSeconds(20));
+		}
+		finally {
+			lock.unlock();
+		}
+		awaitSize(2, second, third);
+		if (crash) {
+			assertThat(this.warnings).anyMatch((warning) -> warning.contains(rejection));
+		}
+		else {
+			assertThat(this.warnings).isEmpty();
+		}
+	}
+
 	@Test
 	void requestsThatAreInFlightDuringAGracefulShutdownAreNotWarnedOf() {
 		HazelcastInstance master = start(this.members.config());
@@ -96,13 +144,31 @@ class ShutdownLogFilterTests {
 		};
 		List.of(master, second).forEach(this::collectWarnings);
 		logRaces.run();
-		assertThat(this.warnings).hasSize(17);
+		assertThat(this.warnings).hasSize(23);
 
 		this.warnings.clear();
 		shutDown(master);
 		awaitSize(1, second);
 		logRaces.run();
 		assertThat(this.warnings).isEmpty();
+	}
+
+	@Test
+	void reportOfSuspectedMembersIsWarnedOfIfAnyOfThemHasNotAnnouncedAShutdown() {
+		HazelcastInstance master = start(this.members.config());
+		HazelcastInstance second = start(this.members.config());
+		this.members.awaitBackups();
+		Member leaving = second.getCluster().getLocalMember();
+		Member remaining = master.getCluster().getLocalMember();
+		shutDown(second);
+		awaitSize(1, master);
+		collectWarnings(master);
+		ILogger logger = master.getLoggingService().getLogger(this.hazelcast.getName());
+		logger.warning("Received suspected members: " + List.of(leaving) + " from " + remaining);
+		assertThat(this.warnings).isEmpty();
+		logger.warning("Received suspected members: " + List.of(leaving, remaining) + " from " + remaining);
+		logger.warning("Received suspected members: " + List.of(remaining) + " from " + leaving);
+		assertThat(this.warnings).hasSize(2);
 	}
 
 	@Test
@@ -139,10 +205,20 @@ class ShutdownLogFilterTests {
 		logger.severe("Received partition table update => Sender: " + peer + "!");
 		logger.warning("completed migrations from " + peer + ". Ignoring incoming state! ");
 		logger.warning("Ignoring shutdown request from " + peer + " because it is not a member");
+		logger.warning("Received shutdown request from " + peer + " but this node is not master.");
+		logger.warning("Received shutdown response from " + peer + " but it's not the known master");
+		logger.warning("Future.complete(Object) on completed future. Request: Invocation{}, offered value: "
+				+ "ExceptionalResult{cause=com.hazelcast.core.MemberLeftException: Member " + peer
+				+ " - 1 has left cluster!}");
 		logger.warning("No Invocation found for normal response with callId=7 sent from " + peer);
 		logger.warning("Cannot send response: true to " + peer + ". PublishCompletedMigrationsOperation");
 		logger.warning("Not Member! this: [127.0.0.1]:1, caller: " + peer
 				+ ", partitionId: -1, operation: com.hazelcast.internal.partition.operation.PartitionStateOperation");
+	}
+
+	private static Lock partitionServiceLock(HazelcastInstance member) {
+		Object service = ((ClusterServiceImpl) member.getCluster()).getNodeEngine().getPartitionService();
+		return (Lock) Objects.requireNonNull(ReflectionTestUtils.getField(service, "partitionServiceLock"));
 	}
 
 	private ApplicationContextRunner application(int index) {
