@@ -34,9 +34,8 @@ public final class ShutdownAnnouncer implements HazelcastInstanceAware, Lifecycl
 	private static final String TOPIC = "processhub.shutdowns";
 
 	/**
-	 * The time that a lite member allows for the delivery of its announcement. Other
-	 * members need no delay, because they migrate their partitions before they
-	 * disconnect.
+	 * The time that a lite member allows for the delivery of its announcement. Unlike
+	 * other members, a lite member disconnects without waiting for the master.
 	 */
 	private static final Duration LITE_MEMBER_DELAY = Duration.ofMillis(500);
 

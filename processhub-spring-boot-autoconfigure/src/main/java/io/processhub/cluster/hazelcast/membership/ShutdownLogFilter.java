@@ -51,13 +51,9 @@ public final class ShutdownLogFilter {
 		if (this.shutdowns.size() == MAX_SHUTDOWNS) {
 			this.shutdowns.remove(0);
 		}
-		Member successor = cluster.getMembers()
-			.stream()
-			.dropWhile((member) -> !member.getUuid().toString().equals(uuid))
-			.skip(1)
-			.findFirst()
-			.orElse(null);
-		this.shutdowns.add(new Shutdown(cluster, uuid, address, successor));
+		List<Member> members = List.copyOf(cluster.getMembers());
+		boolean changesMaster = members.size() > 1 && members.get(0).getAddress().equals(address);
+		this.shutdowns.add(new Shutdown(cluster, uuid, address, changesMaster ? members.get(1) : null));
 	}
 
 	public boolean isExpected(String warning) {
@@ -97,9 +93,9 @@ public final class ShutdownLogFilter {
 		if (warning.endsWith(" not the master known by migration system.")) {
 			// The first request of the new master has overtaken its member list, and the
 			// new master retries that request
-			Member successor = shutdown.successor();
-			return successor != null && warning.contains(successor.getAddress() + " requested ")
-					&& shutdown.cluster().getMembers().contains(successor);
+			Member nextMaster = shutdown.nextMaster();
+			return nextMaster != null && warning.contains(nextMaster.getAddress() + " requested ")
+					&& shutdown.cluster().getMembers().contains(nextMaster);
 		}
 		if (warning.contains("Received suspected members: [Member " + shutdown.address() + " - " + shutdown.uuid())) {
 			// A heartbeat has reported the departure before the master noticed it. A
@@ -124,7 +120,7 @@ public final class ShutdownLogFilter {
 			.orElse(null);
 	}
 
-	private record Shutdown(Cluster cluster, String uuid, Address address, @Nullable Member successor) {
+	private record Shutdown(Cluster cluster, String uuid, Address address, @Nullable Member nextMaster) {
 
 		boolean isOf(Member member) {
 			return this.uuid.equals(member.getUuid().toString());

@@ -90,9 +90,11 @@ class ShutdownLogFilterTests {
 	void earlyRequestOfANewMasterIsWarnedOfOnlyAfterACrash(boolean crash) {
 		// A lite member leaves without migrations, which the lock below would block
 		HazelcastInstance master = start(this.members.config().setLiteMember(true));
+		HazelcastInstance unrelated = start(this.members.config().setLiteMember(true));
 		HazelcastInstance second = start(this.members.config());
 		HazelcastInstance third = start(this.members.config());
 		Awaitility.await().until(() -> third.getPartitionService().getPartition(0).getOwner() != null);
+		shutDown(unrelated);
 		awaitSize(3, master, second, third);
 		collectWarnings(third);
 		String rejection = "requested our partition table";
@@ -122,7 +124,8 @@ class ShutdownLogFilterTests {
 			assertThat(this.warnings).anyMatch((warning) -> warning.contains(rejection));
 		}
 		else {
-			assertThat(this.warnings).isEmpty();
+			// The lock that this test has held can also delay a heartbeat
+			assertThat(this.warnings).allMatch((warning) -> warning.endsWith("could not acquire lock in time."));
 		}
 	}
 
