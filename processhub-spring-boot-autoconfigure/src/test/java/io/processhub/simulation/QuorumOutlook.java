@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
+import io.processhub.ProcessInfo;
 import io.processhub.ProcessState;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.annotation.Durability;
 import io.processhub.cluster.Lane;
+import io.processhub.strategy.partition.DynamicQuorum;
 
 /**
  * Decides whether the nodes that are left may be too few to work, even if they all reach
@@ -49,6 +52,13 @@ final class QuorumOutlook {
 	 */
 	private final Set<String> leftUnseen = new HashSet<>();
 
+	/**
+	 * Whether a dynamic quorum has shrunk to two nodes during a partition, and one of
+	 * them has crashed while a third node was absent. The other nodes then assume that
+	 * the two lost nodes may have formed a quorum, until no node is absent.
+	 */
+	private boolean workingGroupHalved;
+
 	private long lastShortage = Long.MIN_VALUE;
 
 	private long lastUnconfirmed = Long.MIN_VALUE;
@@ -59,12 +69,20 @@ final class QuorumOutlook {
 
 	void joined(SimulatedMember member) {
 		this.absent.remove(member.name());
+		this.workingGroupHalved &= !this.absent.isEmpty();
 		this.largest = Math.max(this.largest, this.cluster.members().size());
 	}
 
 	void crashed(SimulatedMember member) {
+		this.workingGroupHalved |= !this.absent.isEmpty() && isInDynamicQuorumOfTwo(member);
 		this.absent.add(member.name());
 		this.crashes++;
+	}
+
+	private boolean isInDynamicQuorumOfTwo(SimulatedMember member) {
+		return this.cluster.plan().strategies().partitionTolerance() instanceof DynamicQuorum
+				&& this.cluster.isDivided() && member.side().members().size() == 2 && member.isUp()
+				&& !member.hub().isPartitioned();
 	}
 
 	void left(SimulatedMember member) {
@@ -74,17 +92,29 @@ final class QuorumOutlook {
 	}
 
 	/**
-	 * Return whether a call has failed because its process waits only for nodes that have
-	 * shut down during a partition and have not restarted.
+	 * Return whether a call has failed because its process waits only for
+	 * {@linkplain #awaitableNodes() awaitable nodes} that have not restarted.
 	 */
-	boolean namesOnlyNodesThatHaveLeft(ProcessUnavailableException failure) {
+	boolean namesOnlyAwaitableNodes(ProcessUnavailableException failure) {
 		Matcher awaited = AWAITED_NODES.matcher(String.valueOf(failure.getMessage()));
 		if (!awaited.find()) {
 			return false;
 		}
 		List<String> names = List.of(awaited.group(1).split(", "));
-		return this.leftUnseen.containsAll(names)
+		return awaitableNodes().containsAll(names)
 				&& this.cluster.upMembers().stream().map(SimulatedMember::name).noneMatch(names::contains);
+	}
+
+	/**
+	 * Return the names of the nodes that a process may wait for although enough nodes are
+	 * present.
+	 */
+	Set<String> awaitableNodes() {
+		Set<String> names = new HashSet<>(this.leftUnseen);
+		if (this.workingGroupHalved) {
+			names.addAll(this.absent);
+		}
+		return names;
 	}
 
 	/**
@@ -159,11 +189,21 @@ final class QuorumOutlook {
 				&& isTooFew((int) up.stream().filter(this.caughtUp::contains).count());
 	}
 
-	private boolean waitsForNodeThatHasLeft(SimulatedMember member) {
-		return !this.leftUnseen.isEmpty() && member.hub()
+	private boolean waitsForAwaitableNode(SimulatedMember member) {
+		return !awaitableNodes().isEmpty() && waitingProcesses(member).findAny().isPresent();
+	}
+
+	boolean waitsForHalvedWorkingGroup(String id) {
+		return this.workingGroupHalved
+				&& this.cluster.upMembers().stream().flatMap(QuorumOutlook::waitingProcesses).anyMatch(id::equals);
+	}
+
+	private static Stream<String> waitingProcesses(SimulatedMember member) {
+		return member.hub()
 			.processes()
 			.stream()
-			.anyMatch((process) -> process.instance().state() == ProcessState.WAITING);
+			.filter((process) -> process.instance().state() == ProcessState.WAITING)
+			.map(ProcessInfo::id);
 	}
 
 	private boolean isTooFew(int nodes) {
@@ -179,7 +219,7 @@ final class QuorumOutlook {
 		if (up.isEmpty() || !this.cluster.isUndisturbed()) {
 			return;
 		}
-		if (mayMissState() || waitsForNodeThatHasLeft(up.get(0))
+		if (mayMissState() || waitsForAwaitableNode(up.get(0))
 				|| (lacksQuorum() && up.stream().allMatch((member) -> member.hub().isPartitioned()))) {
 			this.cluster.note("reset of the quorum on " + up.get(0).name());
 			this.cluster.members().forEach(SimulatedMember::quorumReset);
@@ -188,6 +228,7 @@ final class QuorumOutlook {
 			this.crashes = 0;
 			this.leftUnseen.clear();
 			this.absent.clear();
+			this.workingGroupHalved = false;
 			up.get(0).hub().resetQuorum();
 		}
 	}

@@ -67,6 +67,18 @@ class QuorumSimulationTests {
 		assertStrictly(plan.toString(), plan, seeds());
 	}
 
+	/**
+	 * In this course, one of five nodes is lost permanently. The working group then
+	 * shrinks to two nodes, and one of them crashes.
+	 */
+	@Test
+	void halvedWorkingGroupContinuesWithoutLossAfterAQuorumReset() {
+		SimulationPlan plan = QuorumPlan.dynamic(Durability.CLUSTER, 5);
+		SimulationRun.Result run = SimulationRun.of(plan.course(1798885315), plan);
+		assertThat(run.failure()).isNull();
+		assertThat(run.trace()).anyMatch((event) -> event.contains("reset of the quorum"));
+	}
+
 	@Test
 	void minorityWithADynamicQuorumIsFound() {
 		PlantedBugTests.assertFound("I6",

@@ -429,7 +429,8 @@ final class Workload {
 			boolean checked = this.world.millis() - this.cluster.calmMillis() < since - 1000
 					&& since >= this.timeoutsExcusedUntil && !this.cluster.dividedSince(since)
 					&& isRunningSince(id, since) && !this.cluster.quorum().wasShortSince(since) && !mayBeFull(id, since)
-					&& !this.cluster.plan().isGuided() && this.cluster.plan().maxRestarts() > 0;
+					&& !this.cluster.plan().isGuided() && this.cluster.plan().maxRestarts() > 0
+					&& !this.cluster.quorum().waitsForHalvedWorkingGroup(id);
 			ledger.coverage().count(Check.DELIVERED, checked);
 			if (checked && ledger.timesHandled(message) == 0) {
 				ledger.violated("I4", "message %d to %s at %d ms was lost".formatted(message, id, since));
@@ -535,7 +536,7 @@ final class Workload {
 			return true;
 		}
 		if (failure instanceof ProcessUnavailableException unavailable
-				&& this.cluster.quorum().namesOnlyNodesThatHaveLeft(unavailable)) {
+				&& this.cluster.quorum().namesOnlyAwaitableNodes(unavailable)) {
 			return true;
 		}
 		if (failure instanceof ProcessUnavailableException) {
