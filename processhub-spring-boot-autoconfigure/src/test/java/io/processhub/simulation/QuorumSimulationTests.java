@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.annotation.Durability;
 import io.processhub.simulation.Coverage.Check;
@@ -92,25 +93,40 @@ class QuorumSimulationTests {
 	@ParameterizedTest(name = "{0}")
 	@MethodSource
 	void acknowledgedChangesSurviveWhileNodesComeAndGo(PartitionToleranceStrategy quorum) {
-		assertStrictly("CLUSTER, a changing number of nodes, " + quorum.getClass().getSimpleName(),
-				new QuorumPlan(Durability.CLUSTER, 3, quorum) {
+		assertStrictly("CLUSTER, a changing number of nodes, " + quorum.getClass().getSimpleName(), churn(quorum),
+				seeds());
+	}
 
-					@Override
-					Course course(long seed) {
-						return Course.churn(seed);
-					}
+	/**
+	 * In these courses, a node crashes while messages are delayed, so that the failover
+	 * is still in progress when the repair of the backups is due.
+	 */
+	@ParameterizedTest
+	@ValueSource(longs = { 1798885027, 1798885383 })
+	void slowFailoverIsNotAbortedByTheRepairOfBackups(long seed) {
+		SimulationPlan plan = churn(QuorumPlan.DYNAMIC_QUORUM);
+		assertThat(SimulationRun.of(plan.course(seed), plan).failure()).isNull();
+	}
 
-					@Override
-					boolean hasFixedNodes() {
-						return false;
-					}
+	private static QuorumPlan churn(PartitionToleranceStrategy quorum) {
+		return new QuorumPlan(Durability.CLUSTER, 3, quorum) {
 
-					@Override
-					boolean isConnected() {
-						return true;
-					}
+			@Override
+			Course course(long seed) {
+				return Course.churn(seed);
+			}
 
-				}, seeds());
+			@Override
+			boolean hasFixedNodes() {
+				return false;
+			}
+
+			@Override
+			boolean isConnected() {
+				return true;
+			}
+
+		};
 	}
 
 	@Test

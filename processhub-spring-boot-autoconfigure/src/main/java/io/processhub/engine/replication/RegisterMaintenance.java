@@ -68,6 +68,8 @@ final class RegisterMaintenance {
 
 	private final BusyIds busy;
 
+	private final RepairBackoff backoff;
+
 	/**
 	 * Independent of the repairs, which can take many seconds. Until this node has
 	 * synchronized, the loss of one more node may block the whole cluster.
@@ -92,6 +94,7 @@ final class RegisterMaintenance {
 		this.acquirer = acquirer;
 		this.selector = selector;
 		this.leases = leases;
+		this.backoff = new RepairBackoff(table, context::now);
 		this.synchronizations = new Rounds("Synchronization of the holder sets", this::synchronizationRound);
 		this.repairs = new Rounds("Replication", this::repairRound);
 	}
@@ -132,6 +135,7 @@ final class RegisterMaintenance {
 		// round
 		boolean settled = isSettled();
 		List<String> degraded = degraded(true);
+		this.backoff.retain(degraded);
 		return repair(degraded, 0).whenComplete((done, failure) -> {
 			if (!settled || !degraded.isEmpty()) {
 				this.repairs.repeat();
@@ -226,7 +230,8 @@ final class RegisterMaintenance {
 					: lease.renew(() -> this.leases.active(id) == lease);
 		}
 		boolean leaving = !this.nodes.cluster().acceptsProcessesHere();
-		return (leaving || hasElapsed(FAILOVER_GRACE)) ? copyToNewHolders(id) : CompletableFuture.completedStage(null);
+		boolean due = leaving || (hasElapsed(FAILOVER_GRACE) && !this.backoff.defers(id));
+		return due ? copyToNewHolders(id) : CompletableFuture.completedStage(null);
 	}
 
 	/**
@@ -236,15 +241,16 @@ final class RegisterMaintenance {
 	 * does not conclude that it has been replaced.
 	 */
 	private CompletionStage<Void> copyToNewHolders(String id) {
-		return this.acquirer.prepare(id, null)
-			.thenCompose((promises) -> this.acquirer.read(promises).thenCompose((copy) -> {
-				HolderSet before = promises.holders();
-				if (before == null || copy == null) {
-					return CompletableFuture.completedStage(null);
-				}
-				return this.acquirer.install(promises, before.type(), before.incarnations(), false, copy)
-					.thenApply((installed) -> null);
-			}));
+		CompletionStage<RegisterAcquirer.Promises> prepared = this.acquirer.prepare(id, null);
+		this.backoff.repairStarted(id);
+		return prepared.thenCompose((promises) -> this.acquirer.read(promises).thenCompose((copy) -> {
+			HolderSet before = promises.holders();
+			if (before == null || copy == null) {
+				return CompletableFuture.completedStage(null);
+			}
+			return this.acquirer.install(promises, before.type(), before.incarnations(), false, copy)
+				.thenApply((installed) -> null);
+		}));
 	}
 
 	/**
