@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -71,6 +73,12 @@ final class RegisterMaintenance {
 	private final RepairBackoff backoff;
 
 	/**
+	 * The processes whose state is being copied. A copy can outlast its round, and a
+	 * second one would abort it.
+	 */
+	private final Set<String> copying = ConcurrentHashMap.newKeySet();
+
+	/**
 	 * Independent of the repairs, which can take many seconds. Until this node has
 	 * synchronized, the loss of one more node may block the whole cluster.
 	 */
@@ -101,6 +109,7 @@ final class RegisterMaintenance {
 
 	void viewChanged() {
 		this.changedAt = this.context.now();
+		this.backoff.viewChanged();
 		wake();
 	}
 
@@ -231,7 +240,12 @@ final class RegisterMaintenance {
 		}
 		boolean leaving = !this.nodes.cluster().acceptsProcessesHere();
 		boolean due = leaving || (hasElapsed(FAILOVER_GRACE) && !this.backoff.defers(id));
-		return due ? copyToNewHolders(id) : CompletableFuture.completedStage(null);
+		if (!due || !this.copying.add(id)) {
+			return CompletableFuture.completedStage(null);
+		}
+		return CompletableFuture.completedStage(id)
+			.thenCompose(this::copyToNewHolders)
+			.whenComplete((done, failure) -> this.copying.remove(id));
 	}
 
 	/**

@@ -10,8 +10,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.LongSupplier;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Defers the repair of a register while another acquisition of that register is in
@@ -21,17 +22,18 @@ import java.util.function.LongSupplier;
 final class RepairBackoff {
 
 	/**
-	 * Limits the delay, because the other acquisition may have been abandoned.
+	 * Limits the delay, because the other acquisition may have been abandoned. The delay
+	 * doubles each time that it expires, because the acquisition may also be slow.
 	 */
-	static final Duration MAX_DELAY = Duration.ofSeconds(4);
+	static final Duration INITIAL_DELAY = Duration.ofSeconds(4);
+
+	private static final Duration MAX_DELAY = Duration.ofSeconds(32);
 
 	private final RegisterTable table;
 
 	private final LongSupplier nanoTime;
 
-	private final Map<String, Long> repairTerms = new HashMap<>();
-
-	private final Map<String, Long> deferredSince = new HashMap<>();
+	private final Map<String, Repair> repairs = new HashMap<>();
 
 	RepairBackoff(RegisterTable table, LongSupplier nanoTime) {
 		this.table = table;
@@ -43,34 +45,56 @@ final class RepairBackoff {
 	 * starts the delay.
 	 */
 	synchronized boolean defers(String id) {
+		Repair repair = this.repairs.computeIfAbsent(id, (key) -> new Repair());
 		RegisterTable.Register register = this.table.find(id);
-		if (register == null
-				|| register.promised() <= Math.max(register.term(), this.repairTerms.getOrDefault(id, 0L))) {
-			this.deferredSince.remove(id);
+		if (register == null || register.promised() <= Math.max(register.term(), repair.term)) {
+			repair.deferredSince = null;
 			return false;
 		}
 		long now = this.nanoTime.getAsLong();
-		return now - this.deferredSince.computeIfAbsent(id, (key) -> now) < MAX_DELAY.toNanos();
+		if (repair.deferredSince == null) {
+			repair.deferredSince = now;
+		}
+		return now - repair.deferredSince < repair.delay;
 	}
 
 	/**
 	 * Record that the latest promise of this node was made to its own repair.
 	 */
 	synchronized void repairStarted(String id) {
-		this.deferredSince.remove(id);
+		Repair repair = this.repairs.computeIfAbsent(id, (key) -> new Repair());
+		if (repair.deferredSince != null) {
+			repair.delay = Math.min(2 * repair.delay, MAX_DELAY.toNanos());
+			repair.deferredSince = null;
+		}
 		RegisterTable.Register register = this.table.find(id);
 		if (register != null) {
-			this.repairTerms.put(id, register.promised());
+			repair.term = register.promised();
 		}
+	}
+
+	/**
+	 * Return to the initial delay, because the nodes that have competed may be gone.
+	 */
+	synchronized void viewChanged() {
+		this.repairs.values().forEach((repair) -> repair.delay = INITIAL_DELAY.toNanos());
 	}
 
 	/**
 	 * Forget all registers except those that still need a repair.
 	 */
 	synchronized void retain(Collection<String> degraded) {
-		Set<String> ids = new HashSet<>(degraded);
-		this.repairTerms.keySet().retainAll(ids);
-		this.deferredSince.keySet().retainAll(ids);
+		this.repairs.keySet().retainAll(new HashSet<>(degraded));
+	}
+
+	private static final class Repair {
+
+		private long term;
+
+		private long delay = INITIAL_DELAY.toNanos();
+
+		private @Nullable Long deferredSince;
+
 	}
 
 }

@@ -73,6 +73,16 @@ class RegisterMaintenanceTests extends AbstractRegisterTests {
 	}
 
 	@Test
+	void repairThatOutlastsItsRoundIsNotAbortedByTheNextRound() {
+		form(3);
+		startAndAppend(this.a, "x");
+		this.cluster.network = (packet) -> this.cluster.after(750, packet::deliver);
+		this.cluster.connect(this.b, this.c);
+		this.cluster.advance(20_000);
+		assertThat(List.of(this.b, this.c)).extracting(RegisterNode::holders).containsOnly(List.of(this.b, this.c));
+	}
+
+	@Test
 	void holderSetsAreFetchedAfterAViewChangeWhileARepairHangs() {
 		form(3);
 		startAndAppend(this.a, "x");

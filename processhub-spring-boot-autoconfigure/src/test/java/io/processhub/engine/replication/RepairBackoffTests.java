@@ -19,7 +19,7 @@ class RepairBackoffTests {
 
 	private static final String ID = "cart-1";
 
-	private static final long MAX_DELAY = RepairBackoff.MAX_DELAY.toNanos();
+	private static final long DELAY = RepairBackoff.INITIAL_DELAY.toNanos();
 
 	private final AtomicLong now = new AtomicLong(1000);
 
@@ -40,15 +40,15 @@ class RepairBackoffTests {
 			assertThat(this.backoff.defers(ID)).isTrue();
 			this.table.learn(ID, new HolderSet(term, "cart", List.of("a"), List.of(1L)));
 			assertThat(this.backoff.defers(ID)).isFalse();
-			this.now.addAndGet(MAX_DELAY);
+			this.now.addAndGet(DELAY);
 		}
 	}
 
 	@Test
-	void acquisitionsThatNeverCompleteDeferTheRepairOnlyForTheMaximumDelay() {
+	void acquisitionsThatNeverCompleteDeferTheRepairOnlyForTheDelay() {
 		promise(1);
 		assertThat(this.backoff.defers(ID)).isTrue();
-		this.now.addAndGet(MAX_DELAY - 1);
+		this.now.addAndGet(DELAY - 1);
 		promise(2);
 		this.backoff.retain(List.of(ID));
 		assertThat(this.backoff.defers(ID)).isTrue();
@@ -64,12 +64,30 @@ class RepairBackoffTests {
 	}
 
 	@Test
-	void acquisitionThatAbortsARepairStartsANewDelay() {
+	void delayThatExpiresDoublesUpToALimit() {
+		long term = 0;
+		for (int factor : List.of(1, 2, 4, 8, 8)) {
+			promise(++term);
+			this.backoff.defers(ID);
+			this.now.addAndGet(factor * DELAY - 1);
+			assertThat(this.backoff.defers(ID)).isTrue();
+			this.now.incrementAndGet();
+			assertThat(this.backoff.defers(ID)).isFalse();
+			promise(++term);
+			this.backoff.repairStarted(ID);
+		}
+	}
+
+	@Test
+	void viewChangeRestoresTheInitialDelay() {
 		exhaustDelay();
 		promise(2);
 		this.backoff.repairStarted(ID);
 		promise(3);
 		assertThat(this.backoff.defers(ID)).isTrue();
+		this.now.addAndGet(DELAY);
+		this.backoff.viewChanged();
+		assertThat(this.backoff.defers(ID)).isFalse();
 	}
 
 	@Test
@@ -82,7 +100,7 @@ class RepairBackoffTests {
 	private void exhaustDelay() {
 		promise(1);
 		this.backoff.defers(ID);
-		this.now.addAndGet(MAX_DELAY);
+		this.now.addAndGet(DELAY);
 	}
 
 	private void promise(long term) {
