@@ -14,6 +14,8 @@ import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.time.Backoff;
+
 /**
  * Defers the repair of a register while another acquisition of that register is in
  * progress. Each acquisition aborts the previous one, so a repair and a failover could
@@ -27,7 +29,7 @@ final class RepairBackoff {
 	 */
 	static final Duration INITIAL_DELAY = Duration.ofSeconds(4);
 
-	private static final Duration MAX_DELAY = Duration.ofSeconds(32);
+	private static final Backoff DELAYS = Backoff.exponential(INITIAL_DELAY, Duration.ofSeconds(32));
 
 	private final RegisterTable table;
 
@@ -55,7 +57,7 @@ final class RepairBackoff {
 		if (repair.deferredSince == null) {
 			repair.deferredSince = now;
 		}
-		return now - repair.deferredSince < repair.delay;
+		return now - repair.deferredSince < DELAYS.nominalDelay(repair.expiries).toNanos();
 	}
 
 	/**
@@ -64,7 +66,7 @@ final class RepairBackoff {
 	synchronized void repairStarted(String id) {
 		Repair repair = this.repairs.computeIfAbsent(id, (key) -> new Repair());
 		if (repair.deferredSince != null) {
-			repair.delay = Math.min(2 * repair.delay, MAX_DELAY.toNanos());
+			repair.expiries++;
 			repair.deferredSince = null;
 		}
 		RegisterTable.Register register = this.table.find(id);
@@ -77,7 +79,7 @@ final class RepairBackoff {
 	 * Return to the initial delay, because the nodes that have competed may be gone.
 	 */
 	synchronized void viewChanged() {
-		this.repairs.values().forEach((repair) -> repair.delay = INITIAL_DELAY.toNanos());
+		this.repairs.values().forEach((repair) -> repair.expiries = 0);
 	}
 
 	/**
@@ -91,7 +93,7 @@ final class RepairBackoff {
 
 		private long term;
 
-		private long delay = INITIAL_DELAY.toNanos();
+		private int expiries;
 
 		private @Nullable Long deferredSince;
 
