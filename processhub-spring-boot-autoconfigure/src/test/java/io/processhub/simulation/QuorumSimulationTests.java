@@ -108,6 +108,19 @@ class QuorumSimulationTests {
 		assertThat(SimulationRun.of(plan.course(seed), plan).failure()).isNull();
 	}
 
+	/**
+	 * In these courses, one node is lost permanently. During a later partition, nodes
+	 * join and a second node crashes.
+	 */
+	@ParameterizedTest
+	@ValueSource(longs = { 1798896955, 1798897212 })
+	void nodesThatJoinDuringAPartitionDoNotBlockTheHealedCluster(long seed) {
+		SimulationPlan plan = churn(QuorumPlan.DYNAMIC_QUORUM);
+		SimulationRun.Result run = SimulationRun.of(plan.course(seed), plan);
+		assertThat(run.failure()).isNull();
+		assertThat(run.trace()).noneMatch((event) -> event.contains("reset of the quorum"));
+	}
+
 	private static QuorumPlan churn(PartitionToleranceStrategy quorum) {
 		return new QuorumPlan(Durability.CLUSTER, 3, quorum) {
 

@@ -48,10 +48,12 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 	 * all nodes in its view have replied. No quorum can then have worked without it.</li>
 	 * <li>Every node that may still be running has replied.</li>
 	 * <li>The informed responders are a quorum by themselves.</li>
+	 * <li>The informed responders {@linkplain #continueLastViews continue their last
+	 * views}.</li>
 	 * <li>There is an informed responder, and all nodes other than the informed
 	 * responders are too few to have been a quorum.</li>
 	 * </ul>
-	 * The last two conditions assume that any two quorums overlap, so they do not apply
+	 * The last three conditions assume that any two quorums overlap, so they do not apply
 	 * if {@linkplain #mayFaceASecondQuorum a second quorum may exist}.
 	 * <p>
 	 * Under a member list, all members must have replied, and one of them must be in
@@ -75,8 +77,28 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 			return true;
 		}
 		Set<String> informed = informed();
-		return !informed.isEmpty() && !mayFaceASecondQuorum(nodes) && (nodes.isQuorum(informed)
-				|| !nodes.isQuorumOf(others(nodes, informed), informed.size(), nodes.largestSize()));
+		return !informed.isEmpty() && !mayFaceASecondQuorum(nodes)
+				&& (nodes.isQuorum(informed) || continueLastViews(nodes, informed)
+						|| !nodes.isQuorumOf(others(nodes, informed), informed.size(), nodes.largestSize()));
+	}
+
+	/**
+	 * Return whether the informed responders are a majority of their last views, and are
+	 * so many that any other side has treated them as {@linkplain #mayFaceASecondQuorum a
+	 * possible second quorum}. That side has then needed one of the responders for its
+	 * own majority.
+	 * <p>
+	 * A dynamic quorum needs this rule because each joining node raises the number of
+	 * required nodes, but cannot become informed while the others are blocked.
+	 */
+	private boolean continueLastViews(Nodes nodes, Set<String> informed) {
+		return informed.size() > 1 && confirmMajority()
+				&& informed.stream().map(this.reports::get).allMatch((report) -> report.isMajorityAtSync(informed))
+				&& nodes.isQuorumOf(informed.stream().map(nodes::node).toList(), 0, nodes.largestSize());
+	}
+
+	private boolean confirmMajority() {
+		return this.reports.values().stream().allMatch((report) -> report.confirmsMajority(ids()));
 	}
 
 	private boolean includeAllMembers() {
@@ -105,7 +127,7 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 				.allMatch((response) -> response != null && response.report() != null && hasSameList(response.report())
 						&& response.report().present().containsAll(set.holders()));
 		}
-		Set<String> acceptors = countableAcceptors(responses);
+		Set<String> acceptors = countableAcceptors(set.holders(), responses);
 		return nodes.isQuorum(acceptors) && !mayBeBypassed(acceptors, nodes);
 	}
 
@@ -125,7 +147,7 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 	 * side may have forgotten them.
 	 */
 	private boolean mayFaceASecondQuorum(Nodes nodes) {
-		if (this.reports.values().stream().allMatch((report) -> report.confirmsMajority(ids()))) {
+		if (confirmMajority()) {
 			return false;
 		}
 		List<HubNode> side = otherSide(nodes);
@@ -198,9 +220,13 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 	 * their promises. The new node may be a restarted one, which has forgotten a higher
 	 * promise or its own acceptance of the set, and which may have synchronized with the
 	 * accepting node before the set arrived there.
+	 * <p>
+	 * A node also does not count if it does not know one of the holders, because it would
+	 * not report that holder as missing later.
+	 * @param holders the ids of the holders in the set
 	 * @param responses the responses to {@code PUBLISH}, by node id
 	 */
-	Set<String> countableAcceptors(Map<String, RegisterChannels.Response> responses) {
+	Set<String> countableAcceptors(List<String> holders, Map<String, RegisterChannels.Response> responses) {
 		Set<String> known = this.reports.values()
 			.stream()
 			.flatMap(RosterReport::knownNodes)
@@ -208,7 +234,8 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 		Set<String> acceptors = new HashSet<>();
 		responses.forEach((node, response) -> {
 			RosterReport report = response.report();
-			if (report == null || (hasSameList(report) && report.knownNodes().allMatch(known::contains))) {
+			if (report == null || (hasSameList(report) && report.knownNodes().allMatch(known::contains)
+					&& report.knownNodes().toList().containsAll(holders))) {
 				acceptors.add(node);
 			}
 		});

@@ -183,10 +183,21 @@ final class Roster {
 	 * @return this node's report, to be sent in the reply
 	 */
 	synchronized RosterReport attempted(Set<String> view) {
-		if (!isSynchronized() && view.equals(this.report.present()) && this.attemptedViews.add(this.present)) {
+		if (!isSynchronized() && view.equals(this.report.present()) && !isMinorityOfTwo(view)
+				&& this.attemptedViews.add(this.present)) {
 			publish();
 		}
 		return report(listed());
+	}
+
+	/**
+	 * Return whether a view consists of two nodes that this node does not confirm as a
+	 * majority. Such a view need not be remembered, because the other node cannot publish
+	 * a holder set in that view without this node. If the view were remembered, a crash
+	 * of the other node would block the cluster after the partition has healed.
+	 */
+	private boolean isMinorityOfTwo(Set<String> view) {
+		return view.size() == 2 && !(this.informed && this.report.confirmsMajority(view));
 	}
 
 	/**

@@ -51,7 +51,15 @@ record RosterReport(boolean informed, boolean uninterrupted, Set<String> present
 	 */
 	boolean confirmsMajority(Set<String> responders) {
 		return (!this.informed || countKept(this.presentAtSync, responders) > countLost(responders))
-				&& this.attemptedViews.stream().allMatch((view) -> 2 * countKept(view, responders) > view.size());
+				&& this.attemptedViews.stream().allMatch((view) -> isMajority(view, responders));
+	}
+
+	/**
+	 * Return whether the given nodes are a majority of the view of the last
+	 * synchronization, including the nodes of that view that have stopped since.
+	 */
+	boolean isMajorityAtSync(Set<String> nodes) {
+		return isMajority(this.presentAtSync, nodes);
 	}
 
 	/**
@@ -59,6 +67,10 @@ record RosterReport(boolean informed, boolean uninterrupted, Set<String> present
 	 */
 	Stream<String> knownNodes() {
 		return Stream.concat(this.present.stream(), this.missing.stream().map(HubNode::id));
+	}
+
+	private static boolean isMajority(Set<String> view, Set<String> nodes) {
+		return 2 * countKept(view, nodes) > view.size();
 	}
 
 	private static int countKept(Set<String> view, Set<String> responders) {
