@@ -31,6 +31,11 @@ final class QuorumOutlook {
 	 */
 	private static final long CATCH_UP_MILLIS = 500;
 
+	/**
+	 * How long excluded nodes may take to read an empty member list and replace it.
+	 */
+	private static final long TAKEOVER_MILLIS = 2000;
+
 	private static final Pattern AWAITED_NODES = Pattern.compile("nodes that cannot be reached: ([^.]+)");
 
 	private final SimulatedCluster cluster;
@@ -63,6 +68,12 @@ final class QuorumOutlook {
 
 	private long lastUnconfirmed = Long.MIN_VALUE;
 
+	/**
+	 * The last time at which the winner of a partition has shut down and left the member
+	 * list empty.
+	 */
+	private long lastAbandoned = Long.MIN_VALUE;
+
 	QuorumOutlook(SimulatedCluster cluster) {
 		this.cluster = cluster;
 	}
@@ -88,6 +99,9 @@ final class QuorumOutlook {
 	void left(SimulatedMember member) {
 		if (this.cluster.isDivided()) {
 			this.leftUnseen.add(member.name());
+			if (this.cluster.plan().usesMemberList() && this.cluster.memberList().memberIds().isEmpty()) {
+				this.lastAbandoned = this.cluster.world().millis();
+			}
 		}
 	}
 
@@ -162,7 +176,7 @@ final class QuorumOutlook {
 	 */
 	boolean mayRejectSince(long millis) {
 		return wasShortSince(millis) || this.lastUnconfirmed >= millis - 1000
-				|| this.cluster.memberList().isUnconfirmed();
+				|| this.lastAbandoned >= millis - TAKEOVER_MILLIS || this.cluster.memberList().isUnconfirmed();
 	}
 
 	private boolean isShort() {

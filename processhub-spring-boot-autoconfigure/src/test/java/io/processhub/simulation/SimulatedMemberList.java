@@ -45,8 +45,6 @@ class SimulatedMemberList extends MemberListRow {
 
 	private static final long REPAIR_MILLIS = 3000;
 
-	private static final long REQUEST_TIMEOUT_MILLIS = 3000;
-
 	private final SimulatedCluster cluster;
 
 	private final SimulatedWorld world;
@@ -66,11 +64,6 @@ class SimulatedMemberList extends MemberListRow {
 	private final Map<SimulatedMember, Long> lastReply = new HashMap<>();
 
 	private final Map<SimulatedMember, Long> endOfLongPause = new HashMap<>();
-
-	/**
-	 * The last time at which each member was the only one in the list.
-	 */
-	private final Map<SimulatedMember, Long> lastAlone = new HashMap<>();
 
 	private final Set<SimulatedMember> withOnlyCopy = new HashSet<>();
 
@@ -124,9 +117,6 @@ class SimulatedMemberList extends MemberListRow {
 	@Override
 	public boolean replace(long expected, long version, String members) {
 		boolean expired = super.read().age().toMillis() >= EXPIRY_MILLIS;
-		if (memberIds().size() == 1) {
-			find(memberIds()).forEach((member) -> this.lastAlone.put(member, this.world.millis()));
-		}
 		if (!super.replace(expected, version, members)) {
 			return false;
 		}
@@ -268,8 +258,8 @@ class SimulatedMemberList extends MemberListRow {
 		// Nodes that could not be admitted yet need the database to succeed the last
 		// member
 		boolean lastMemberLeaves = find(memberIds()).allMatch(SimulatedMember::isLeaving);
-		return isUnavailable() ? gone > 0 || lastMemberLeaves || isRemovalUnknown()
-				|| (memberIds().size() == 1 && isOnlyMemberUnconfirmed()) : 2 * gone > memberIds().size();
+		return isUnavailable() ? gone > 0 || lastMemberLeaves || isRemovalUnknown() || isOnlyMemberUnconfirmed()
+				: 2 * gone > memberIds().size();
 	}
 
 	/**
@@ -314,14 +304,11 @@ class SimulatedMemberList extends MemberListRow {
 
 	/**
 	 * Return whether the only listed member has had no reply from the database since a
-	 * long pause, during which other nodes could have replaced the list. A second member
-	 * can confirm the list only after the pending request of the first has timed out.
+	 * long pause, during which other nodes could have replaced the list.
 	 */
 	private boolean isOnlyMemberUnconfirmed() {
-		return find(memberIds()).filter((member) -> memberIds().size() == 1
-				|| this.lastAlone.getOrDefault(member, Long.MIN_VALUE) > this.world.millis() - REQUEST_TIMEOUT_MILLIS)
-			.anyMatch(
-					(member) -> this.lastReply.getOrDefault(member, 0L) < this.endOfLongPause.getOrDefault(member, 0L));
+		return memberIds().size() == 1 && find(memberIds()).allMatch(
+				(member) -> this.lastReply.getOrDefault(member, 0L) < this.endOfLongPause.getOrDefault(member, 0L));
 	}
 
 	private long countGone(List<String> ids) {

@@ -86,6 +86,18 @@ class StoreQuorumSimulationTests {
 	}
 
 	@Test
+	void pausedNodeWithoutTheDatabaseServesCallsOnceAnotherNodeHasAdmittedIt() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.STORE, 3);
+		assertThat(SimulationRun.of(plan.course(1798897133), plan).failure()).isNull();
+	}
+
+	@Test
+	void excludedNodeTakesOverIfTheWinnerShutsDownBeforeTheMerge() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.STORE, 2);
+		assertThat(SimulationRun.of(plan.course(1798896995), plan).failure()).isNull();
+	}
+
+	@Test
 	void stateOfTheWinnerSurvivesAStartThatRanOnBothSides() {
 		SimulationPlan plan = new StoreQuorumPlan(Durability.AUTO, 2);
 		assertThat(SimulationRun.of(plan.course(1798716023), plan).failure()).isNull();

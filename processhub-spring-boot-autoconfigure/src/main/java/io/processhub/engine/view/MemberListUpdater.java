@@ -289,9 +289,7 @@ public final class MemberListUpdater {
 
 	private MemberListView replied(MemberListView other, int pauses) {
 		this.quorum.learn(other);
-		if (other.confirmed() && other.required().contains(other.node())) {
-			// A member that was not paused can vouch for the list during a database
-			// outage
+		if (other.canConfirmList()) {
 			this.quorum.confirm(pauses);
 		}
 		publishChanges();
@@ -303,8 +301,14 @@ public final class MemberListUpdater {
 	 * @return a callback that writes the reply
 	 */
 	public Consumer<WireWriter> rollCallReceived(WireReader request) {
-		this.quorum.learn(MemberListView.readFrom(request));
+		MemberListView other = MemberListView.readFrom(request);
+		this.quorum.learn(other);
 		publishChanges();
+		if (other.canConfirmList() && !this.quorum.isConfirmed()) {
+			// The request may be older than the pause, so only a reply confirms the list.
+			// The next round may still have to wait for the database
+			rollCall();
+		}
 		return this.quorum.view()::writeTo;
 	}
 

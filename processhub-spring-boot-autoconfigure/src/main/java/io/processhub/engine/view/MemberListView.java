@@ -68,6 +68,14 @@ record MemberListView(HubNode node, MemberList list, Set<String> left, Set<Strin
 				&& this.reachable.size() == members.size();
 	}
 
+	/**
+	 * Return whether the node can confirm the list to a node that was paused, in place of
+	 * the database.
+	 */
+	boolean canConfirmList() {
+		return this.confirmed && required().contains(this.node);
+	}
+
 	void writeTo(WireWriter writer) {
 		writer.writeString(this.node.id()).writeString(this.node.name());
 		writer.writeLong(this.list.version()).writeString(this.list.toText());
