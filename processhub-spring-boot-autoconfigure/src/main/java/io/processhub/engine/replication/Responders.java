@@ -127,8 +127,11 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 				.allMatch((response) -> response != null && response.report() != null && hasSameList(response.report())
 						&& response.report().present().containsAll(set.holders()));
 		}
-		Set<String> acceptors = countableAcceptors(set.holders(), responses);
-		return nodes.isQuorum(acceptors) && !mayBeBypassed(acceptors, nodes);
+		return set.holders()
+			.stream()
+			.map((holder) -> countableAcceptors(holder, responses))
+			.distinct()
+			.allMatch((acceptors) -> nodes.isQuorum(acceptors) && !mayBeBypassed(acceptors, nodes));
 	}
 
 	/**
@@ -221,12 +224,12 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 	 * promise or its own acceptance of the set, and which may have synchronized with the
 	 * accepting node before the set arrived there.
 	 * <p>
-	 * A node also does not count if it does not know one of the holders, because it would
-	 * not report that holder as missing later.
-	 * @param holders the ids of the holders in the set
+	 * A node also does not count for a holder that it does not know, because it would not
+	 * report that holder as missing later.
+	 * @param holder the id of a holder in the set
 	 * @param responses the responses to {@code PUBLISH}, by node id
 	 */
-	Set<String> countableAcceptors(List<String> holders, Map<String, RegisterChannels.Response> responses) {
+	Set<String> countableAcceptors(String holder, Map<String, RegisterChannels.Response> responses) {
 		Set<String> known = this.reports.values()
 			.stream()
 			.flatMap(RosterReport::knownNodes)
@@ -235,7 +238,7 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 		responses.forEach((node, response) -> {
 			RosterReport report = response.report();
 			if (report == null || (hasSameList(report) && report.knownNodes().allMatch(known::contains)
-					&& report.knownNodes().toList().containsAll(holders))) {
+					&& report.knownNodes().anyMatch(holder::equals))) {
 				acceptors.add(node);
 			}
 		});

@@ -318,12 +318,21 @@ final class Roster {
 		this.attemptedViews.clear();
 		views.forEach((view) -> this.attemptedViews.add(view.stream()
 			.filter((node) -> presentIds.contains(node.id()) || restartedIds.contains(node.id())
-					|| !(this.nodes.hasStopped(node.id()) || hasRestarted(node)))
+					|| mayHaveRunElsewhere(node))
 			.toList()));
 		return this.attemptedViews.stream()
 			.<Set<String>>map(
 					(view) -> view.stream().map(HubNode::id).collect(Collectors.toCollection(LinkedHashSet::new)))
 			.toList();
+	}
+
+	/**
+	 * Return whether an absent node may have run processes on another side. The restarted
+	 * nodes are looked up by name, because a node can restart more than once.
+	 */
+	private boolean mayHaveRunElsewhere(HubNode node) {
+		return !this.nodes.hasStopped(node.id())
+				&& (!hasRestarted(node) || this.restartedSinceSync.containsKey(node.name()));
 	}
 
 	/**

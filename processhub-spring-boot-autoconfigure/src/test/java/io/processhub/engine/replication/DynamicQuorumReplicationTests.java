@@ -54,6 +54,22 @@ class DynamicQuorumReplicationTests extends AbstractRegisterTests {
 	}
 
 	@Test
+	void minorityWaitsIfNodesOfTheOtherSideRestartASecondTime() {
+		form(5, QUORUM);
+		RegisterNode d = restart(this.d);
+		RegisterNode e = restart(this.e);
+		this.cluster.connect(this.a, this.b, this.c);
+		startAndAppend(this.a, "old");
+		this.cluster.intercept((packet) -> packet.kind() == MessageKind.REGISTER_SYNC
+				&& List.of(this.a, this.b).contains(packet.from()));
+		this.cluster.connect(this.a, this.b, this.c, d, e);
+		regroup(this.a, this.b);
+		this.cluster.connect(this.c, d, e);
+		connectAtOnce(this.a, this.b, restart(d), restart(e));
+		assertThat(failureOf(this.b.activate())).hasMessageContaining("reached: c.");
+	}
+
+	@Test
 	void crashOnAMinoritySideOfTwoDoesNotBlockTheHealedCluster() {
 		form(5, QUORUM);
 		startAndAppend(this.a, "x");

@@ -71,7 +71,7 @@ class RespondersTests {
 	void acceptanceOfAnOlderReleaseCountsWithoutAReport() {
 		Responders responders = responders(ids("ab"), Set.of(), Set.of(), ids("ab"), Set.of());
 		RegisterChannels.Response response = new RegisterChannels.Response(RegisterReply.of(true, 1), null);
-		assertThat(responders.countableAcceptors(List.of("a", "b"), Map.of("b", response))).containsExactly("b");
+		assertThat(responders.countableAcceptors("a", Map.of("b", response))).containsExactly("b");
 	}
 
 	private static Responders responders(Set<String> informed, Set<String> uninformed, Set<String> missing,
