@@ -122,6 +122,9 @@ class JournalDatabaseTests {
 				node.registerBean(ObservationRegistry.class, this.tracer::registry);
 				node.register(WorkflowDatabaseTests.Application.class, Observed.class, Booked.class, Projected.class);
 			}, "test.backoff=10ms", "processhub.observations.enabled=true",
+					// The first round of checkpoints saves each process again. That write
+					// could meet the lock that a test holds for a projection
+					"processhub.hubs.default.durability.checkpoint-interval=1h",
 					"processhub.store.jdbc.initialize-schema=always");
 			this.hub = this.cluster.bean(ProcessHubOperations.class);
 		}
