@@ -168,9 +168,9 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 	 * are:
 	 * <ul>
 	 * <li>the nodes that may be running but have not replied, and</li>
-	 * <li>the nodes that have restarted while they were unreachable, because they may
-	 * have helped that side to write state before their restart. Such a node is left out
-	 * if it has since fetched the holder sets and replied.</li>
+	 * <li>the nodes that have {@linkplain RosterReport#terminatedSinceSync() terminated},
+	 * because they may have helped that side to write state before their termination.
+	 * Such a node is left out if it has since fetched the holder sets and replied.</li>
 	 * </ul>
 	 * @return the nodes, or none if every node that may be running has replied
 	 */
@@ -183,7 +183,7 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 		side.forEach((node) -> names.add(node.name()));
 		informed().forEach((node) -> names.add(nodes.node(node).name()));
 		for (RosterReport report : this.reports.values()) {
-			for (HubNode node : report.restartedSinceSync()) {
+			for (HubNode node : report.terminatedSinceSync()) {
 				if (names.add(node.name())) {
 					side.add(node);
 				}

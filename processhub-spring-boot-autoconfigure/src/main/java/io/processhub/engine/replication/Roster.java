@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.HubNode;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.ListedMembers;
@@ -49,12 +51,12 @@ final class Roster {
 	private final Set<String> lostSinceSync = new LinkedHashSet<>();
 
 	/**
-	 * The nodes that have restarted while they were missing, by name. Only the first node
-	 * is kept for each name. Such a node still counts as lost when a majority is
-	 * calculated, because it may have run processes on the other side of a network
-	 * partition before its restart.
+	 * The nodes that have restarted while they were missing, or
+	 * {@linkplain #recordShutdown have shut down}, by name. Each name keeps the node that
+	 * was recorded first. Such a node may have run processes on the other side of a
+	 * network partition before its termination.
 	 */
-	private final Map<String, HubNode> restartedSinceSync = new LinkedHashMap<>();
+	private final Map<String, HubNode> terminatedSinceSync = new LinkedHashMap<>();
 
 	private final Set<List<HubNode>> attemptedViews = new LinkedHashSet<>();
 
@@ -81,6 +83,8 @@ final class Roster {
 	private boolean uninterrupted;
 
 	private boolean accompanied;
+
+	private @Nullable HubNode firstShutdown;
 
 	private volatile RosterReport report = new RosterReport(false, false, Set.of(), List.of(), List.of(), List.of(),
 			Set.of(), 0, List.of(), ListStamp.NONE);
@@ -149,7 +153,13 @@ final class Roster {
 		// start of that cluster
 		boolean established = this.informed || this.blockedVersion >= 0 || this.table.hasHolderSets();
 		for (HubNode node : this.present) {
-			if (established && cluster.member(node.id()) == null && !this.nodes.hasStopped(node.id())) {
+			if (!established || cluster.member(node.id()) != null) {
+				continue;
+			}
+			if (this.nodes.hasStopped(node.id())) {
+				recordShutdown(node);
+			}
+			else {
 				this.missing.put(node.id(), node);
 				this.lostSinceSync.add(node.id());
 				this.uninterrupted = false;
@@ -157,7 +167,8 @@ final class Roster {
 		}
 		if (currentResets != this.resets || current.isEmpty()) {
 			this.missing.clear();
-			this.restartedSinceSync.clear();
+			this.terminatedSinceSync.clear();
+			this.firstShutdown = null;
 			this.attemptedViews.clear();
 		}
 		// 'informed' means that this node has copied the cluster's holder sets. Clear it
@@ -172,6 +183,22 @@ final class Roster {
 		publish();
 		this.missingOnThisSide = this.report.missing();
 		return true;
+	}
+
+	/**
+	 * Record a shutdown, which matters only if several occur between two
+	 * synchronizations. A missing node may then be the last one that knows a holder set.
+	 * The first node to shut down never counts as lost, because a majority of all other
+	 * nodes still overlaps with every majority of the whole view.
+	 */
+	private void recordShutdown(HubNode node) {
+		if (this.firstShutdown == null) {
+			this.firstShutdown = node;
+			return;
+		}
+		this.terminatedSinceSync.putIfAbsent(node.name(), node);
+		this.terminatedSinceSync.putIfAbsent(this.firstShutdown.name(), this.firstShutdown);
+		this.lostSinceSync.add(node.id());
 	}
 
 	/**
@@ -214,7 +241,8 @@ final class Roster {
 		this.informed = true;
 		this.uninterrupted = true;
 		this.lostSinceSync.clear();
-		this.restartedSinceSync.clear();
+		this.terminatedSinceSync.clear();
+		this.firstShutdown = null;
 		this.presentAtSync = this.report.present();
 		this.largestAtSync = this.nodes.largestSize();
 		this.attemptedViews.clear();
@@ -297,27 +325,31 @@ final class Roster {
 		this.missing.keySet().removeAll(ids);
 		for (HubNode node : this.missing.values().stream().filter(this::hasRestarted).toList()) {
 			this.missing.remove(node.id());
-			this.restartedSinceSync.putIfAbsent(node.name(), node);
+			this.terminatedSinceSync.putIfAbsent(node.name(), node);
 		}
-		Set<String> restarted = this.restartedSinceSync.values().stream().map(HubNode::id).collect(Collectors.toSet());
-		this.lostSinceSync.removeIf((node) -> !this.missing.containsKey(node) && !restarted.contains(node));
+		Set<String> terminated = this.terminatedSinceSync.values()
+			.stream()
+			.filter((node) -> !node.equals(this.firstShutdown))
+			.map(HubNode::id)
+			.collect(Collectors.toSet());
+		this.lostSinceSync.removeIf((node) -> !this.missing.containsKey(node) && !terminated.contains(node));
 		this.report = new RosterReport(this.informed, this.uninterrupted, ids, List.copyOf(this.missing.values()),
-				List.copyOf(this.lostSinceSync), List.copyOf(this.restartedSinceSync.values()), this.presentAtSync,
-				this.largestAtSync, pruneAttemptedViews(ids, restarted), ListStamp.NONE);
+				List.copyOf(this.lostSinceSync), List.copyOf(this.terminatedSinceSync.values()), this.presentAtSync,
+				this.largestAtSync, pruneAttemptedViews(ids, terminated), ListStamp.NONE);
 	}
 
 	/**
 	 * Remove stopped and restarted nodes from the views that {@link #attempted} has
 	 * recorded, so that a majority of those views can be reached without them. A node
-	 * that restarted while it was missing is not removed, because it may have run
-	 * processes on the other side of a network partition.
+	 * that still counts as lost is not removed, because it may have run processes on the
+	 * other side of a network partition.
 	 * @return the node ids of each view
 	 */
-	private List<Set<String>> pruneAttemptedViews(Set<String> presentIds, Set<String> restartedIds) {
+	private List<Set<String>> pruneAttemptedViews(Set<String> presentIds, Set<String> terminatedIds) {
 		List<List<HubNode>> views = List.copyOf(this.attemptedViews);
 		this.attemptedViews.clear();
 		views.forEach((view) -> this.attemptedViews.add(view.stream()
-			.filter((node) -> presentIds.contains(node.id()) || restartedIds.contains(node.id())
+			.filter((node) -> presentIds.contains(node.id()) || terminatedIds.contains(node.id())
 					|| mayHaveRunElsewhere(node))
 			.toList()));
 		return this.attemptedViews.stream()
@@ -332,7 +364,7 @@ final class Roster {
 	 */
 	private boolean mayHaveRunElsewhere(HubNode node) {
 		return !this.nodes.hasStopped(node.id())
-				&& (!hasRestarted(node) || this.restartedSinceSync.containsKey(node.name()));
+				&& (!hasRestarted(node) || this.terminatedSinceSync.containsKey(node.name()));
 	}
 
 	/**

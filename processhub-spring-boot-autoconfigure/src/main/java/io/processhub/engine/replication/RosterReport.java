@@ -25,9 +25,9 @@ import io.processhub.wire.WireWriter;
  * @param present the ids of the nodes in its view
  * @param missing the nodes that it has lost, and that may still be running
  * @param lostSinceSync the ids of the nodes that it has lost since its last
- * synchronization, and that are still missing or have restarted
- * @param restartedSinceSync the missing nodes that have restarted since its last
- * synchronization
+ * synchronization, and that are still missing or have terminated
+ * @param terminatedSinceSync the missing nodes that have restarted since its last
+ * synchronization, and the nodes that have shut down since then if there are several
  * @param presentAtSync the ids of the nodes in its view at its last synchronization
  * @param largestAtSync the largest cluster size that it knew at its last synchronization
  * @param attemptedViews the later views in which another node has synchronized with it
@@ -35,13 +35,13 @@ import io.processhub.wire.WireWriter;
  * @param stamp the member list under which the node has replied, which is sent separately
  */
 record RosterReport(boolean informed, boolean uninterrupted, Set<String> present, List<HubNode> missing,
-		List<String> lostSinceSync, List<HubNode> restartedSinceSync, Set<String> presentAtSync, int largestAtSync,
+		List<String> lostSinceSync, List<HubNode> terminatedSinceSync, Set<String> presentAtSync, int largestAtSync,
 		List<Set<String>> attemptedViews, ListStamp stamp) {
 
 	RosterReport with(ListStamp stamp) {
 		return stamp.equals(this.stamp) ? this
 				: new RosterReport(this.informed, this.uninterrupted, this.present, this.missing, this.lostSinceSync,
-						this.restartedSinceSync, this.presentAtSync, this.largestAtSync, this.attemptedViews, stamp);
+						this.terminatedSinceSync, this.presentAtSync, this.largestAtSync, this.attemptedViews, stamp);
 	}
 
 	/**
@@ -93,7 +93,7 @@ record RosterReport(boolean informed, boolean uninterrupted, Set<String> present
 		writer.writeAll(this.present, WireWriter::writeString);
 		writer.writeAll(this.missing, RosterReport::writeNode);
 		writer.writeAll(this.lostSinceSync, WireWriter::writeString);
-		writer.writeAll(this.restartedSinceSync, RosterReport::writeNode);
+		writer.writeAll(this.terminatedSinceSync, RosterReport::writeNode);
 		writer.writeAll(this.presentAtSync, WireWriter::writeString).writeInt(this.largestAtSync);
 		writer.writeAll(this.attemptedViews, (to, view) -> to.writeAll(view, WireWriter::writeString));
 	}

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
 
+import io.processhub.engine.protocol.MessageKind;
 import io.processhub.strategy.PartitionToleranceStrategy;
 import io.processhub.strategy.partition.StaticQuorum;
 
@@ -73,6 +74,16 @@ abstract class AbstractRegisterTests {
 	void regroup(RegisterNode... side) {
 		Stream.of(side).forEach((node) -> node.see(List.of(side)));
 		this.cluster.advance(50);
+	}
+
+	/**
+	 * Connect nodes so that they cannot synchronize in an intermediate view.
+	 */
+	void connectAtOnce(RegisterNode... side) {
+		this.cluster.intercept((packet) -> packet.kind() == MessageKind.REGISTER_SYNC);
+		this.cluster.connect(side);
+		this.cluster.repairNetwork();
+		this.cluster.advance(4000);
 	}
 
 	Throwable failureOf(CompletableFuture<?> future) {

@@ -105,14 +105,4 @@ class DynamicQuorumReplicationTests extends AbstractRegisterTests {
 		assertThat(this.b.holders()).containsAnyOf(m, n);
 	}
 
-	/**
-	 * Connect nodes so that they cannot synchronize in an intermediate view.
-	 */
-	private void connectAtOnce(RegisterNode... side) {
-		this.cluster.intercept((packet) -> packet.kind() == MessageKind.REGISTER_SYNC);
-		this.cluster.connect(side);
-		this.cluster.repairNetwork();
-		this.cluster.advance(4000);
-	}
-
 }

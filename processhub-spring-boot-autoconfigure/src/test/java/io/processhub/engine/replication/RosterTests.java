@@ -120,7 +120,7 @@ class RosterTests extends AbstractRegisterTests {
 		this.cluster.connect(this.a, this.b, this.c, restarted);
 		RosterReport report = this.a.roster.report();
 		assertThat(report.lostSinceSync()).containsExactly(this.e.local(), this.d.local());
-		assertThat(report.restartedSinceSync()).extracting(HubNode::id).containsExactly(this.d.local());
+		assertThat(report.terminatedSinceSync()).extracting(HubNode::id).containsExactly(this.d.local());
 		assertThat(report.attemptedViews()).contains(ids(this.a, this.b, this.c, this.d),
 				ids(this.a, this.b, this.c, restarted));
 		if (reset) {
@@ -132,7 +132,7 @@ class RosterTests extends AbstractRegisterTests {
 		}
 		report = this.a.roster.report();
 		assertThat(report.lostSinceSync()).isEmpty();
-		assertThat(report.restartedSinceSync()).isEmpty();
+		assertThat(report.terminatedSinceSync()).isEmpty();
 		assertThat(report.attemptedViews()).isEmpty();
 	}
 
