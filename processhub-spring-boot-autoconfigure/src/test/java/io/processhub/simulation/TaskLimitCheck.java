@@ -61,7 +61,8 @@ final class TaskLimitCheck {
 	TaskType observe(TaskType type, SimulatedMember member) {
 		return new TaskType(type.name(), type.argumentType(), type.method(), (task, context) -> {
 			CompletableFuture<?> result = (CompletableFuture<?>) type.invoker().invoke(task, context);
-			check(type, type.queueId(task), new Start(member, this.cluster.isDivided(), this.dispatchedAt, result));
+			check(type, type.queueId(task),
+					new Start(member, this.cluster.isDivided(), mergingSince(), this.dispatchedAt, result));
 			return result;
 		}, type.concurrency(), type.interval(), type.key());
 	}
@@ -102,12 +103,20 @@ final class TaskLimitCheck {
 			return false;
 		}
 		// Another fault can hold up a merge
-		long since = Math.min(earlier.millis() - MERGE_MILLIS,
-				this.cluster.isMerging() ? this.cluster.lastWhole() : Long.MAX_VALUE);
+		long since = Math.min(earlier.millis() - MERGE_MILLIS, Math.min(earlier.mergingSince(), later.mergingSince()));
 		return earlier.member().lastSeparation() < since && later.member().lastSeparation() < since;
 	}
 
-	private record Start(SimulatedMember member, boolean divided, long millis, CompletableFuture<?> result) {
+	/**
+	 * Return a time before the partition whose sides are merging, or
+	 * {@link Long#MAX_VALUE} if no merge is in progress.
+	 */
+	private long mergingSince() {
+		return this.cluster.isMerging() ? this.cluster.lastWhole() : Long.MAX_VALUE;
+	}
+
+	private record Start(SimulatedMember member, boolean divided, long mergingSince, long millis,
+			CompletableFuture<?> result) {
 
 		boolean isRunning() {
 			return this.member.isAlive() && !this.result.isDone();
