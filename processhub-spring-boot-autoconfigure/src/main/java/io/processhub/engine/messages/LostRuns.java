@@ -73,9 +73,7 @@ public final class LostRuns {
 	}
 
 	public void clusterChanged(Cluster before, Cluster after) {
-		if (before.others()
-			.stream()
-			.anyMatch((node) -> after.member(node.id()) == null && !this.nodes.hasStopped(node.id()))) {
+		if (this.nodes.hasLostNode(before, after)) {
 			onPossibleCrash();
 		}
 	}

@@ -157,6 +157,9 @@ public final class ResultAnnouncer {
 		if (!before.membersLeft(after).isEmpty() || !after.membersLeft(before).isEmpty()) {
 			this.waiters.refreshAll();
 		}
+		if (this.nodes.hasLostNode(before, after)) {
+			this.waiters.onNodeLost();
+		}
 	}
 
 	private record Entry(String id, CompletableFuture<Void> confirmed) {

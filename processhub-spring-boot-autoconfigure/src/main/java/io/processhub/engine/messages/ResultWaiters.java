@@ -40,7 +40,8 @@ import io.processhub.time.Durations;
 /**
  * The callers on this node that wait for the results of processes. A result is always
  * read from the store, so it has been committed. The row of a process is read when a wait
- * begins, after each {@linkplain ResultAnnouncer announcement}, and at the timeout.
+ * begins, after each {@linkplain ResultAnnouncer announcement}, {@linkplain ResultPoller
+ * repeatedly} after the loss of a node, and at the timeout.
  */
 public final class ResultWaiters {
 
@@ -67,6 +68,8 @@ public final class ResultWaiters {
 
 	private final CoalescingTask readTask;
 
+	private final ResultPoller poller;
+
 	private final HubContext context;
 
 	private final CallContext calls;
@@ -88,6 +91,7 @@ public final class ResultWaiters {
 		this.store = store;
 		this.table = table;
 		this.readTask = new CoalescingTask(context.background(), "Reading results", this::readNext);
+		this.poller = new ResultPoller(context, () -> !isEmpty(), this::refreshAll);
 	}
 
 	/**
@@ -110,6 +114,7 @@ public final class ResultWaiters {
 		else {
 			schedule(future, Durations.bounded(timeout), () -> expire(future));
 			refresh(List.of(id));
+			this.poller.scheduleIfNeeded();
 		}
 		return future.submitted();
 	}
@@ -153,6 +158,10 @@ public final class ResultWaiters {
 				read.completeAsync(() -> null, this.context.background());
 			}
 		}
+	}
+
+	void onNodeLost() {
+		this.poller.onNodeLost();
 	}
 
 	synchronized void refreshAll() {

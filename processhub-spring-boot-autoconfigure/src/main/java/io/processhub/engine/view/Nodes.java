@@ -310,6 +310,13 @@ public final class Nodes {
 	}
 
 	/**
+	 * Return whether a node has disappeared between two views without shutting down.
+	 */
+	public boolean hasLostNode(Cluster before, Cluster after) {
+		return before.others().stream().anyMatch((node) -> after.member(node.id()) == null && !hasStopped(node.id()));
+	}
+
+	/**
 	 * Return whether a node has recently disappeared without shutting down, and has not
 	 * returned.
 	 */
