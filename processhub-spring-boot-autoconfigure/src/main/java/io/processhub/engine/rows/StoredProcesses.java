@@ -63,7 +63,7 @@ public final class StoredProcesses {
 	 */
 	public static final int BATCH = 500;
 
-	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
+	private static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(200), Duration.ofSeconds(1));
 
 	private static final Duration RETAKE_DELAY = Duration.ofSeconds(2);
 
@@ -159,7 +159,7 @@ public final class StoredProcesses {
 		CompletionStage<List<T>> results = others.activations().isEmpty() ? CompletableFuture.completedStage(List.of())
 				: CompletableFuture.completedStage(others).thenCompose(start).thenApply(Collections::singletonList);
 		for (int from = 0; from < stored.size(); from += BATCH) {
-			results = results.thenCombine(take(stored.subList(from, Math.min(from + BATCH, stored.size())), start),
+			results = results.thenCombine(take(stored.subList(from, Math.min(from + BATCH, stored.size())), start, 0),
 					Lists::concat);
 		}
 		return results;
@@ -169,7 +169,8 @@ public final class StoredProcesses {
 		return activations.stream().map((each) -> each.spec().id()).toList();
 	}
 
-	private <T> CompletionStage<List<T>> take(List<Activation> batch, Function<Taken, CompletionStage<T>> start) {
+	private <T> CompletionStage<List<T>> take(List<Activation> batch, Function<Taken, CompletionStage<T>> start,
+			int retries) {
 		if (batch.stream().noneMatch(this::isWanted)) {
 			return start(batch, (taken) -> batch.forEach((each) -> unwanted(each, taken)), start);
 		}
@@ -182,7 +183,8 @@ public final class StoredProcesses {
 				(store, some) -> this.taker.take(store, some, this::isWanted),
 				(part) -> this.taker.finish(part).handle((replies, failure) -> {
 					if (failure != null) {
-						return this.context.retry(BACKOFF, () -> take(part.entries(), start));
+						return this.context.after(this.context.delay(BACKOFF, retries),
+								() -> take(part.entries(), start, retries + 1));
 					}
 					return start(part.entries(), (taken) -> replies.forEach((reply) -> taken(reply, inDoubt, taken)),
 							start);
