@@ -69,6 +69,48 @@ class ShutdownReplicationTests extends AbstractRegisterTests {
 		assertThat(startOn(this.b).state).isEqualTo("x");
 	}
 
+	@Test
+	void nodeThatNeverSawTheOwnerWaitsAfterOneShutdown() {
+		RegisterNode owner = saveOnNodeUnknownToA();
+		shutDownAtOnce(this.b);
+		this.cluster.intercept((packet) -> packet.from() == this.c || packet.to() == this.c || packet.from() == owner);
+		this.cluster.connect(this.a, restart(this.b));
+		this.cluster.advance(4000);
+		assertThat(failureOf(this.a.activate())).hasMessageContaining("reached: c.");
+		connectAtOnce(this.a, this.c, owner);
+		assertThat(startOn(this.a).state).isEqualTo("oldnew");
+	}
+
+	@Test
+	void nodeThatNeverSawTheOwnerContinuesWithItsOwnCopyAfterMoreShutdownsThanBackups() {
+		saveOnNodeUnknownToA();
+		shutDownAtOnce(this.b, this.c);
+		connectAtOnce(this.a, restart(this.b));
+		assertThat(startOn(this.a).state).isEqualTo("old");
+	}
+
+	/**
+	 * Let a fourth node join b and c, and save a change. Node a misses both events.
+	 * @return the fourth node
+	 */
+	private RegisterNode saveOnNodeUnknownToA() {
+		form(3);
+		startAndAppend(this.a, "old");
+		startOn(this.b);
+		RegisterNode owner = this.cluster.start("d");
+		this.cluster.intercept((packet) -> (packet.from() == this.a) != (packet.to() == this.a)
+				&& (packet.from() == owner || isReplication(packet)));
+		List<RegisterNode> all = List.of(this.a, this.b, this.c, owner);
+		List.of(this.b, this.c, owner).forEach((node) -> node.see(all));
+		this.cluster.advance(8000);
+		startAndAppend(owner, "new");
+		return owner;
+	}
+
+	private static boolean isReplication(RegisterCluster.Packet packet) {
+		return packet.kind() == MessageKind.REGISTER_SYNC || packet.kind() == MessageKind.REGISTER_COMMANDS;
+	}
+
 	/**
 	 * Let c and two other nodes save a change that a and b miss. The two nodes then shut
 	 * down, and c is cut off.
@@ -80,7 +122,7 @@ class ShutdownReplicationTests extends AbstractRegisterTests {
 		this.cluster.connect(this.a, this.b, this.c, d, e);
 		ListInstance instance = startOn(this.c);
 		this.cluster.intercept((packet) -> minority.contains(packet.from()) != minority.contains(packet.to())
-				&& List.of(MessageKind.REGISTER_SYNC, MessageKind.REGISTER_COMMANDS).contains(packet.kind()));
+				&& isReplication(packet));
 		this.cluster.await(instance.append("new"));
 		shutDownAtOnce(d, e);
 		this.cluster.intercept((packet) -> packet.from() == this.c || packet.to() == this.c);
