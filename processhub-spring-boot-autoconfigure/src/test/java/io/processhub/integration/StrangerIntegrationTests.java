@@ -34,6 +34,9 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
+import io.processhub.cluster.Lane;
+import io.processhub.cluster.hazelcast.TestMembers;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterPorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -216,6 +219,23 @@ class StrangerIntegrationTests {
 			assertAllAnswer(hubs, 1);
 			assertThat(said(output)).isEmpty();
 			assertThat(stranger.isAlive()).isTrue();
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void memberWithoutTheLibraryIsKnownToLackTheHubAfterOneMessage(@TempDir Path directory) throws Exception {
+		try (TestMembers members = new TestMembers()) {
+			HazelcastClusterPorts ports = members.open(members.start(withoutFence(members.config())), "hub");
+			try (Stranger stranger = new Stranger(directory, members.clusterName(), members.port(1), members.port(0),
+					true)) {
+				Awaitility.await()
+					.atMost(Duration.ofSeconds(60))
+					.until(() -> stranger.output().contains("is STARTED") && ports.membership().members().size() == 2);
+				String member = ports.membership().members().get(1);
+				ports.messaging().send(member, Lane.CONTROL, 0, new byte[1]);
+				Awaitility.await().atMost(TestHubs.PATIENCE).until(() -> ports.membership().lacksHub(member));
+			}
 		}
 	}
 

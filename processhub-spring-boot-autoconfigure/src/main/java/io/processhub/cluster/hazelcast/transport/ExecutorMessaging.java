@@ -282,6 +282,9 @@ public final class ExecutorMessaging implements FallbackMessaging {
 					if (replies != null) {
 						handleResult(activityCount, replies);
 					}
+					else if (failure != null && isLibraryMissing(failure)) {
+						messaging.membership.recordHubMissing(this.name, activityCount);
+					}
 				}, Runnable::run);
 				return true;
 			}
