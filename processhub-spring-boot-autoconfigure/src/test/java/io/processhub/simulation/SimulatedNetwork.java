@@ -20,6 +20,8 @@ import java.util.TreeMap;
  */
 final class SimulatedNetwork {
 
+	private static final int MAX_DELAY_MICROS = 1500;
+
 	private final SimulatedWorld world;
 
 	private final RandomStream random;
@@ -31,6 +33,8 @@ final class SimulatedNetwork {
 	private int slowness = 1;
 
 	private double loss;
+
+	private MessageFilter dropped = MessageFilter.NONE;
 
 	private double duplication;
 
@@ -54,6 +58,17 @@ final class SimulatedNetwork {
 
 	void slowness(int factor) {
 		this.slowness = factor;
+	}
+
+	long meanRoundTripMillis() {
+		return MAX_DELAY_MICROS * this.slowness / 1000;
+	}
+
+	/**
+	 * Lose certain messages of the hub, but none of the cluster library.
+	 */
+	void drop(MessageFilter messages) {
+		this.dropped = messages;
 	}
 
 	void loss(double probability) {
@@ -111,7 +126,7 @@ final class SimulatedNetwork {
 	void send(SimulatedMember from, SimulatedMember to, int lane, String kind, int size, boolean robust,
 			Runnable arrive) {
 		this.traffic.count(from, to, kind, size);
-		if (this.loss > 0 && this.random.chance(this.loss)) {
+		if (this.dropped.matches(from, to, kind) || (this.loss > 0 && this.random.chance(this.loss))) {
 			return;
 		}
 		long delay = delay();
@@ -130,7 +145,7 @@ final class SimulatedNetwork {
 	}
 
 	private long delay() {
-		return this.random.nanosBetween(30, 1500 * this.slowness);
+		return this.random.nanosBetween(30, MAX_DELAY_MICROS * this.slowness);
 	}
 
 	private long inOrder(SimulatedMember from, SimulatedMember to, int lane, long delay) {
@@ -160,6 +175,14 @@ final class SimulatedNetwork {
 	 */
 	Traffic traffic() {
 		return this.traffic;
+	}
+
+	interface MessageFilter {
+
+		MessageFilter NONE = (from, to, kind) -> false;
+
+		boolean matches(SimulatedMember from, SimulatedMember to, String kind);
+
 	}
 
 	private record Path(long link, int lane) {

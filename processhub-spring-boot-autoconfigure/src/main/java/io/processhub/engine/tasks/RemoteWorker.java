@@ -73,6 +73,11 @@ final class RemoteWorker {
 	 */
 	private long surveyRequest;
 
+	/**
+	 * The number of nodes in the view of this node when the current survey began.
+	 */
+	private int surveyedNodes;
+
 	private final String node;
 
 	private final TaskQueue queue;
@@ -111,7 +116,8 @@ final class RemoteWorker {
 		return this.cluster.member(this.node) == null;
 	}
 
-	void survey() {
+	void survey(int nodes) {
+		this.surveyedNodes = nodes;
 		this.surveyRequest = this.requests + 1;
 		requestReport();
 	}
@@ -183,7 +189,7 @@ final class RemoteWorker {
 				else {
 					onFailure(request, failure);
 				}
-				if (mayHaveAttempts()) {
+				if (failure != null || mayHaveAttempts()) {
 					scheduleRefresh();
 				}
 				this.permits.release();
@@ -201,7 +207,22 @@ final class RemoteWorker {
 		this.granted.clear();
 		this.report = reply;
 		this.failures = 0;
-		if (request >= this.surveyRequest) {
+		if (isSurveying() && request >= this.surveyRequest) {
+			onSurveyReport(reply);
+		}
+	}
+
+	/**
+	 * End the survey, unless it may have missed a node. A queue can move to a node that
+	 * has not yet received the announcements of all members. An incomplete view alone is
+	 * no reason to wait, because a member whose application is starting is silent too.
+	 */
+	private void onSurveyReport(WorkerReport reply) {
+		boolean complete = this.cluster.nodes().cluster().complete();
+		if (this.cluster.nodeCount() > this.surveyedNodes) {
+			this.queue.survey();
+		}
+		else if (complete || reply.nodes() <= this.surveyedNodes) {
 			this.surveyRequest = 0;
 		}
 	}

@@ -32,6 +32,10 @@ public record TaskCluster(Nodes nodes, Requests requests, Registry registry, Nod
 		return this.nodes.cluster().protocol() >= Protocol.TASK_GRANTS;
 	}
 
+	int nodeCount() {
+		return this.nodes.cluster().view().nodes().size();
+	}
+
 	boolean isOlderRelease(String node) {
 		return !supportsGrants() && this.nodes.protocolOf(node) < Protocol.TASK_GRANTS;
 	}

@@ -151,10 +151,15 @@ final class TaskQueue {
 			readAgain();
 			// A queue is also created anew if its directory record was lost with a node
 			if (pacer.isContinued() || this.owner.haveNodesChangedRecently()) {
-				this.owner.cluster.peers().forEach((node) -> this.remote.on(node).survey());
+				survey();
 			}
 		}
 		return pacer;
+	}
+
+	void survey() {
+		int nodes = this.owner.cluster.nodeCount();
+		this.owner.cluster.peers().forEach((node) -> this.remote.on(node).survey(nodes));
 	}
 
 	private void interrupt() {

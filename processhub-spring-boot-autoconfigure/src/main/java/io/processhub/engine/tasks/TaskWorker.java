@@ -210,7 +210,7 @@ final class TaskWorker {
 		Session next = new Session(member, this.context.token(), !unfinished(queue).isEmpty());
 		this.sessions.put(queue, next);
 		return new WorkerReport(next.ticket(), freeFor(member, queue), running(queue), isStarting(queue),
-				new HashSet<>(unfinished(queue)));
+				new HashSet<>(unfinished(queue)), this.owner.cluster.nodeCount());
 	}
 
 	private int freeFor(String member, String queue) {
