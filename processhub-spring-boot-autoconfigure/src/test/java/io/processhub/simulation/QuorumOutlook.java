@@ -47,6 +47,11 @@ final class QuorumOutlook {
 	 */
 	private final Set<String> absent = new HashSet<>();
 
+	/**
+	 * The nodes whose last side with a quorum consisted of two nodes.
+	 */
+	private final Set<SimulatedMember> inWorkingGroupOfTwo = new HashSet<>();
+
 	private int largest;
 
 	private int crashes;
@@ -85,6 +90,7 @@ final class QuorumOutlook {
 	}
 
 	void crashed(SimulatedMember member) {
+		observeWorkingGroup(member);
 		this.workingGroupHalved |= !this.absent.isEmpty() && isInDynamicQuorumOfTwo(member);
 		this.absent.add(member.name());
 		this.crashes++;
@@ -92,8 +98,20 @@ final class QuorumOutlook {
 
 	private boolean isInDynamicQuorumOfTwo(SimulatedMember member) {
 		return this.cluster.plan().strategies().partitionTolerance() instanceof DynamicQuorum
-				&& this.cluster.isDivided() && member.side().members().size() == 2 && member.isUp()
-				&& !member.hub().isPartitioned();
+				&& this.cluster.isDivided() && this.inWorkingGroupOfTwo.contains(member);
+	}
+
+	void observeWorkingGroup(SimulatedMember member) {
+		if (!member.isUp() || member.hub().isPartitioned()) {
+			return;
+		}
+		int size = member.side().members().size();
+		if (size == 2) {
+			this.inWorkingGroupOfTwo.add(member);
+		}
+		else if (size > 2) {
+			this.inWorkingGroupOfTwo.remove(member);
+		}
 	}
 
 	void left(SimulatedMember member) {
@@ -135,6 +153,7 @@ final class QuorumOutlook {
 	 * Sample the condition of the cluster. To be called several times per second.
 	 */
 	void observe() {
+		this.cluster.members().forEach(this::observeWorkingGroup);
 		if (this.cluster.memberList().isUnconfirmed()) {
 			this.lastUnconfirmed = this.cluster.world().millis();
 		}

@@ -51,6 +51,24 @@ class QuorumOutlookTests {
 	}
 
 	@Test
+	void secondCrashAfterAGroupOfTwoHasLostItsQuorumAllowsAWait() {
+		SimulatedMember member = member("n2", 2);
+		this.outlook.observeWorkingGroup(member);
+		given(member.hub().isPartitioned()).willReturn(true);
+		this.outlook.crashed(member);
+		assertThat(this.outlook.awaitableNodes()).containsOnly("n1", "n2");
+	}
+
+	@Test
+	void secondCrashAfterAGroupOfTwoHasGrownAllowsNoWait() {
+		SimulatedMember member = member("n2", 2);
+		this.outlook.observeWorkingGroup(member);
+		given(member.side().members()).willReturn(Collections.nCopies(3, member));
+		this.outlook.crashed(member);
+		assertThat(this.outlook.awaitableNodes()).isEmpty();
+	}
+
+	@Test
 	void secondCrashInAGroupOfThreeAllowsNoWait() {
 		this.outlook.crashed(member("n2", 3));
 		assertThat(this.outlook.awaitableNodes()).isEmpty();

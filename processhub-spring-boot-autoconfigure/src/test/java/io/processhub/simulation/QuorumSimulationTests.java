@@ -69,13 +69,14 @@ class QuorumSimulationTests {
 	}
 
 	/**
-	 * In this course, one of five nodes is lost permanently. The working group then
-	 * shrinks to two nodes, and one of them crashes.
+	 * In these courses, one of five nodes is lost permanently. The working group then
+	 * shrinks to two nodes, and one of them crashes, before or after their separation.
 	 */
-	@Test
-	void halvedWorkingGroupContinuesWithoutLossAfterAQuorumReset() {
+	@ParameterizedTest
+	@ValueSource(longs = { 1798885315, 1798923291 })
+	void halvedWorkingGroupContinuesWithoutLossAfterAQuorumReset(long seed) {
 		SimulationPlan plan = QuorumPlan.dynamic(Durability.CLUSTER, 5);
-		SimulationRun.Result run = SimulationRun.of(plan.course(1798885315), plan);
+		SimulationRun.Result run = SimulationRun.of(plan.course(seed), plan);
 		assertThat(run.failure()).isNull();
 		assertThat(run.trace()).anyMatch((event) -> event.contains("reset of the quorum"));
 	}
