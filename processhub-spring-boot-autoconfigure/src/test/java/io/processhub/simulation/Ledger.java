@@ -131,6 +131,7 @@ final class Ledger {
 			violated("I1", "two instances of " + id + " on " + member.name());
 		}
 		instances.values().forEach((other) -> other.takenByOtherSide |= other.member.side() != member.side());
+		this.cluster.slowFailovers().ended(id);
 		boolean restart = this.newest.containsKey(id);
 		this.newest.merge(id, context.epoch(), Math::max);
 		boolean checked = checkCrashRestart(entry);
@@ -214,6 +215,7 @@ final class Ledger {
 
 	void stopped(String id) {
 		this.newest.remove(id);
+		this.cluster.slowFailovers().ended(id);
 		this.answered.forget(id);
 		this.continuity.forget(id);
 		if (!this.plan.hasOneHistory() && !this.cluster.isUndisturbed()) {
@@ -259,7 +261,10 @@ final class Ledger {
 	 * Record that a side has lost both copies of a slot.
 	 */
 	void slotLost(SimulatedSide side, int slot) {
-		for (String id : this.newest.keySet()) {
+		Set<String> ids = new HashSet<>(this.newest.keySet());
+		// A process keeps running if its stop was lost with an isolated node
+		ids.addAll(this.running.keySet());
+		for (String id : ids) {
 			if (Slots.of(id) == slot) {
 				this.answered.slotLost(id, side);
 				this.continuity.slotLost(id, side);
@@ -276,7 +281,11 @@ final class Ledger {
 
 	void died(SimulatedMember member) {
 		this.continuity.stateLost((entry) -> entry.member == member);
-		this.running.values().forEach((instances) -> instances.remove(member));
+		this.running.forEach((id, instances) -> {
+			if (instances.remove(member) != null) {
+				this.cluster.slowFailovers().crashed(id);
+			}
+		});
 		this.running.values().removeIf(Map::isEmpty);
 	}
 

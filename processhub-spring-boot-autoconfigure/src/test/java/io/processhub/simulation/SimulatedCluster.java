@@ -65,6 +65,8 @@ final class SimulatedCluster {
 
 	private final SlowHandlers slowHandlers = new SlowHandlers();
 
+	private final SlowFailovers slowFailovers = new SlowFailovers();
+
 	private final Ledger ledger;
 
 	private final Workflows workflows;
@@ -137,6 +139,10 @@ final class SimulatedCluster {
 
 	SlowHandlers slowHandlers() {
 		return this.slowHandlers;
+	}
+
+	SlowFailovers slowFailovers() {
+		return this.slowFailovers;
 	}
 
 	SimulatedNetwork network() {
@@ -361,6 +367,7 @@ final class SimulatedCluster {
 		this.members.put(member.index(), member);
 		this.byUuid.put(member.local(), member);
 		this.quorum.joined(member);
+		this.slowFailovers.nodeJoined(this.world.millis(), this.network.meanRoundTripMillis());
 		this.lastFault = this.world.millis();
 		side.add(member);
 		member.start();

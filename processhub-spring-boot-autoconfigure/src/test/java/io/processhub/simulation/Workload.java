@@ -523,6 +523,10 @@ final class Workload {
 				&& this.cluster.slowHandlers().wasSaturated(id, since, this.world.millis())) {
 			return true;
 		}
+		if (failure instanceof CallTimeoutException && plan.usesMemberList() && plan.durability() == Durability.CLUSTER
+				&& this.cluster.slowFailovers().wasInterruptedSince(id, since)) {
+			return true;
+		}
 		if (failure instanceof ProcessNotFoundException) {
 			return !plan.isStored() && this.cluster.dividedSince(since) && mayBeUnknown(caller, id);
 		}
