@@ -49,6 +49,15 @@ class WorkflowSimulationTests {
 		assertInvariants("workflows", new WorkflowsPlan());
 	}
 
+	/**
+	 * In this course, a node starts a task just before its queue loses a merge.
+	 */
+	@Test
+	void mergedNodeKeepsTheRateWhenTheSurvivingQueueGrantsATask() {
+		SimulationPlan plan = WorkflowsPlan.withOutageCopies();
+		assertThat(SimulationRun.of(plan.course(1798942529), plan).failure()).isNull();
+	}
+
 	@Test
 	void invariantsHoldWithTimeoutsAndDeletions() {
 		assertInvariants("workflows with deletions", new DeletionsPlan());

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.engine.messages.ReceivedMessage;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.support.HubContext;
@@ -56,6 +58,8 @@ final class TaskWorker {
 
 	private final Attempts none = new Attempts();
 
+	private final LastStarts lastStarts;
+
 	private int starting;
 
 	/**
@@ -71,6 +75,7 @@ final class TaskWorker {
 
 	TaskWorker(TaskQueues owner) {
 		this.owner = owner;
+		this.lastStarts = new LastStarts(owner.type.interval());
 		this.context = owner.environment.context();
 	}
 
@@ -121,6 +126,10 @@ final class TaskWorker {
 	}
 
 	void start(String queue, StoredMessage task) {
+		start(queue, task, null);
+	}
+
+	private void start(String queue, StoredMessage task, @Nullable String grantor) {
 		Attempts attempts = this.byQueue.computeIfAbsent(queue, (key) -> new Attempts());
 		if (attempts.unfinished.containsKey(task.id())) {
 			return;
@@ -130,6 +139,7 @@ final class TaskWorker {
 		this.owner.account(task, 1);
 		attempts.unfinished.put(task.id(), attempt);
 		attempts.running.add(attempt);
+		this.lastStarts.record(queue, grantor, attempt.acceptedAt);
 		countStarting(attempts, attempt.isRecorded() ? 1 : 0);
 		attempt.finished.thenAccept((stored) -> this.owner.locked(() -> {
 			this.owner.account(task, -1);
@@ -140,6 +150,7 @@ final class TaskWorker {
 			onChange(queue, !stored);
 		}));
 		attempt.start(() -> {
+			this.lastStarts.record(queue, grantor, this.context.now());
 			countStarting(attempts, -1);
 			onChange(queue, false);
 			this.owner.onCapacity();
@@ -205,7 +216,7 @@ final class TaskWorker {
 			if (request.interrupt()) {
 				interrupt(queue);
 			}
-			request.tasks().stream().limit(freeFor(member, queue)).forEach((task) -> start(queue, task));
+			request.tasks().stream().limit(freeFor(member, queue)).forEach((task) -> start(queue, task, member));
 		}
 		Session next = new Session(member, this.context.token(), !unfinished(queue).isEmpty());
 		this.sessions.put(queue, next);
@@ -217,7 +228,8 @@ final class TaskWorker {
 		int concurrency = this.owner.type.concurrency();
 		// A node that cannot store results must not collect the tasks of the queue
 		boolean accepts = unrecorded(queue) <= Math.min(concurrency, MAX_UNRECORDED) && this.owner.mayRunHere()
-				&& this.owner.cluster.acceptsGrants(queue, member);
+				&& this.owner.cluster.acceptsGrants(queue, member)
+				&& this.lastStarts.allowGrant(queue, member, isStarting(queue), this.context.now());
 		return accepts ? Math.max(0, Math.min(capacity(false), concurrency - running(queue))) : 0;
 	}
 
