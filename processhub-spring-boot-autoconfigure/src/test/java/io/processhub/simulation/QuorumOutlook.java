@@ -52,6 +52,8 @@ final class QuorumOutlook {
 	 */
 	private final Set<SimulatedMember> inWorkingGroupOfTwo = new HashSet<>();
 
+	private final Set<String> shutDownMemberIds = new HashSet<>();
+
 	private int largest;
 
 	private int crashes;
@@ -114,7 +116,12 @@ final class QuorumOutlook {
 		}
 	}
 
+	boolean hasShutDown(String memberId) {
+		return this.shutDownMemberIds.contains(memberId);
+	}
+
 	void left(SimulatedMember member) {
+		this.shutDownMemberIds.add(member.local());
 		if (this.cluster.isDivided()) {
 			this.leftUnseen.add(member.name());
 			if (this.cluster.plan().usesMemberList() && this.cluster.memberList().memberIds().isEmpty()) {

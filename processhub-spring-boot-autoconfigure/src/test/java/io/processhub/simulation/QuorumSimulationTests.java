@@ -81,6 +81,16 @@ class QuorumSimulationTests {
 		assertThat(run.trace()).anyMatch((event) -> event.contains("reset of the quorum"));
 	}
 
+	/**
+	 * In this course, eight nodes split into five and three, and one of the five shuts
+	 * down. The other four are a majority of the remaining seven nodes.
+	 */
+	@Test
+	void majorityKeepsItsDynamicQuorumAfterAShutdown() {
+		SimulationPlan plan = churn(QuorumPlan.DYNAMIC_QUORUM);
+		assertThat(SimulationRun.of(plan.course(1798942496), plan).failure()).isNull();
+	}
+
 	@Test
 	void minorityWithADynamicQuorumIsFound() {
 		PlantedBugTests.assertFound("I6",

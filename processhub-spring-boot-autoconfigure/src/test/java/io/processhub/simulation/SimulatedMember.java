@@ -398,9 +398,12 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	private void trackShrinkage(List<String> members) {
 		checkCountIsComplete();
 		long now = this.world.millis();
+		boolean wasMajority = 2 * this.seenNames.size() > this.mostSeen;
 		for (String uuid : this.seenNames) {
 			SimulatedMember other = this.cluster.member(uuid);
-			if (other != null && !members.contains(uuid) && other.leaving) {
+			boolean shutDown = (other != null) ? other.leaving
+					: (wasMajority && this.cluster.quorum().hasShutDown(uuid));
+			if (shutDown && !members.contains(uuid)) {
 				this.shrinkage.shrink();
 			}
 		}
