@@ -16,6 +16,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slots;
 import io.processhub.engine.rows.SupersededInstances;
+import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredProcess;
 import io.processhub.store.TakeCause;
@@ -87,6 +88,16 @@ class SupersededInstancesTests {
 		this.cluster.storeAway = false;
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertRestartedAbove(epoch);
+	}
+
+	@Test
+	void idleProcessEndsAfterTheNextScanIfAnIsolatedNodeHasStoppedIt() {
+		StoredProcess row = row();
+		this.cluster.store.remove(HUB, List.of(new RemoveRequest(this.id, row.incarnation(), 0, row.epoch() + 1)));
+		this.cluster.advance(Duration.ofSeconds(310));
+		assertThat(this.cluster.directory()).doesNotContainKey(this.id);
+		assertThat(this.cluster.store.contains(HUB, this.id)).isFalse();
+		assertThat(this.cluster.made).isOne();
 	}
 
 	private long takeRowElsewhere() {

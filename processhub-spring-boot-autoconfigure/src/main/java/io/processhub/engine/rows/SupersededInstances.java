@@ -31,9 +31,9 @@ import io.processhub.time.Backoff;
 
 /**
  * Stops <em>superseded</em> instances: those on this node whose row in the store now
- * belongs to another node. In a hub without a quorum, a node on the other side of a
- * network partition can take a row. If that node ends before the partition heals, this
- * node is never notified.
+ * belongs to another node or has been removed. A node on the other side of a network
+ * partition can take a row, or stop its process. If that node ends before the partition
+ * heals, this node is never notified.
  * <p>
  * A superseded instance would find out at its next save or ownership check, both of which
  * fail. Until then, it would serve {@code readOnly} calls from stale state and miss the
@@ -42,6 +42,11 @@ import io.processhub.time.Backoff;
 public final class SupersededInstances {
 
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
+
+	/**
+	 * The time that a regular stop gets to reach this node after it has removed the row.
+	 */
+	private static final Duration STOP_GRACE_PERIOD = Duration.ofSeconds(2);
 
 	private final HubContext context;
 
@@ -62,7 +67,7 @@ public final class SupersededInstances {
 	/**
 	 * Create a new {@code SupersededInstances}.
 	 * @param fence stops the instance with the given process id and epoch, so that the
-	 * process restarts from its row
+	 * process restarts from its row, or ends if the row has a tombstone
 	 */
 	public SupersededInstances(HubContext context, Registry registry, ProcessSupervisor supervisor, BusyIds busy,
 			StoreRequests store, ObjLongConsumer<String> fence) {
@@ -124,7 +129,7 @@ public final class SupersededInstances {
 			return CompletableFuture.completedStage(null);
 		}
 		return this.store.attempt((store) -> readEpochs(store, taken.keySet()))
-			.thenAccept((rows) -> rows.forEach((id, epoch) -> compare(id, taken.getOrDefault(id, epoch), epoch)))
+			.thenAccept((rows) -> taken.forEach((id, epoch) -> compare(id, epoch, rows.get(id))))
 			.exceptionallyCompose((failure) -> {
 				this.pending.addAll(taken.keySet());
 				return this.context.retry(BACKOFF, () -> CompletableFuture.completedStage(null));
@@ -144,8 +149,21 @@ public final class SupersededInstances {
 		return epochs;
 	}
 
-	private void compare(String id, long takenEpoch, long rowEpoch) {
-		if (rowEpoch <= takenEpoch || this.supervisor.initialEpoch(id) != takenEpoch) {
+	private void compare(String id, long takenEpoch, @Nullable Long rowEpoch) {
+		if (rowEpoch == null) {
+			this.context.later(STOP_GRACE_PERIOD, () -> {
+				if (this.registry.on(this.context.node().id(), id) != null) {
+					stop(id, takenEpoch);
+				}
+			});
+		}
+		else if (rowEpoch > takenEpoch) {
+			stop(id, takenEpoch);
+		}
+	}
+
+	private void stop(String id, long takenEpoch) {
+		if (this.supervisor.initialEpoch(id) != takenEpoch) {
 			return;
 		}
 		if (this.busy.contains(id)) {
