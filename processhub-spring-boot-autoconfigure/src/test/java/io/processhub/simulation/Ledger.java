@@ -283,7 +283,7 @@ final class Ledger {
 		this.continuity.stateLost((entry) -> entry.member == member);
 		this.running.forEach((id, instances) -> {
 			if (instances.remove(member) != null) {
-				this.cluster.slowFailovers().crashed(id);
+				this.cluster.slowFailovers().crashed(id, this.cluster.network().meanRoundTripMillis());
 			}
 		});
 		this.running.values().removeIf(Map::isEmpty);

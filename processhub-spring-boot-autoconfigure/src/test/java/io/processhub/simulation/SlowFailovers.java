@@ -27,8 +27,10 @@ final class SlowFailovers {
 
 	private final Map<String, Long> interruptedAt = new HashMap<>();
 
-	void crashed(String id) {
-		this.pending.add(id);
+	void crashed(String id, long roundTripMillis) {
+		if (roundTripMillis >= SLOW_ROUND_TRIP_MILLIS) {
+			this.pending.add(id);
+		}
 	}
 
 	/**

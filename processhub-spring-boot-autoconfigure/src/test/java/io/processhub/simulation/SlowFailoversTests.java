@@ -19,7 +19,7 @@ class SlowFailoversTests {
 
 	@Test
 	void joinOnASlowNetworkExcusesOnlyEarlierCallsToTheLostProcess() {
-		this.failovers.crashed("lost");
+		this.failovers.crashed("lost", 100);
 		this.failovers.nodeJoined(2000, 100);
 		assertThat(this.failovers.wasInterruptedSince("lost", 2000)).isTrue();
 		assertThat(this.failovers.wasInterruptedSince("lost", 2001)).isFalse();
@@ -28,14 +28,21 @@ class SlowFailoversTests {
 
 	@Test
 	void joinOnAFasterNetworkExcusesNothing() {
-		this.failovers.crashed("lost");
+		this.failovers.crashed("lost", 100);
 		this.failovers.nodeJoined(2000, 99);
 		assertThat(this.failovers.wasInterruptedSince("lost", 0)).isFalse();
 	}
 
 	@Test
+	void crashOnAFasterNetworkExcusesNothing() {
+		this.failovers.crashed("lost", 99);
+		this.failovers.nodeJoined(2000, 100);
+		assertThat(this.failovers.wasInterruptedSince("lost", 0)).isFalse();
+	}
+
+	@Test
 	void joinAfterTheFailoverExcusesNothing() {
-		this.failovers.crashed("lost");
+		this.failovers.crashed("lost", 100);
 		this.failovers.ended("lost");
 		this.failovers.nodeJoined(2000, 100);
 		assertThat(this.failovers.wasInterruptedSince("lost", 0)).isFalse();
