@@ -6,12 +6,14 @@
 package io.processhub.engine;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.processhub.StopReason;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slots;
@@ -34,6 +36,8 @@ class SupersededInstancesTests {
 
 	private final TestCluster cluster = new TestCluster();
 
+	private final List<StopReason> stopReasons = new ArrayList<>();
+
 	private Member member;
 
 	private String id;
@@ -41,6 +45,14 @@ class SupersededInstancesTests {
 	@BeforeEach
 	void start() {
 		this.cluster.durability = Durability.STORE;
+		this.cluster.instances = (member) -> () -> new Counter(this.cluster) {
+
+			@Override
+			public void stopping(StopReason reason) {
+				SupersededInstancesTests.this.stopReasons.add(reason);
+			}
+
+		};
 		this.member = this.cluster.join("m1");
 		this.id = this.cluster.startOn(this.member);
 		this.cluster.await(this.member.hub.call(this.id, "add"));
@@ -92,19 +104,49 @@ class SupersededInstancesTests {
 
 	@Test
 	void idleProcessEndsAfterTheNextScanIfAnIsolatedNodeHasStoppedIt() {
-		StoredProcess row = row();
-		this.cluster.store.remove(HUB, List.of(new RemoveRequest(this.id, row.incarnation(), 0, row.epoch() + 1)));
+		removeRow();
 		this.cluster.advance(Duration.ofSeconds(310));
 		assertThat(this.cluster.directory()).doesNotContainKey(this.id);
 		assertThat(this.cluster.store.contains(HUB, this.id)).isFalse();
 		assertThat(this.cluster.made).isOne();
+		assertThat(this.stopReasons).containsExactly(StopReason.FENCED);
+	}
+
+	@Test
+	void stopThatArrivesShortlyAfterACheckOfTheRemovedRowKeepsItsReason() {
+		removeRow();
+		this.cluster.confirmed.clear();
+		renewAssignment();
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(this.cluster.confirmed).contains(List.of(this.id));
+		this.cluster.await(this.member.hub.stop(this.id)).orThrow();
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(this.stopReasons).containsExactly(StopReason.STOPPED);
+	}
+
+	@Test
+	void processRestartsWithoutStateIfAnIsolatedNodeHasStartedAndStoppedItsId() {
+		takeRowElsewhere(row().incarnation() + 1, TakeCause.STARTED);
+		removeRow();
+		this.cluster.advance(Duration.ofSeconds(310));
+		assertThat(this.stopReasons).containsExactly(StopReason.FENCED);
+		assertThat(this.cluster.await(this.member.hub.<Long>call(this.id, "get"))).isZero();
+	}
+
+	private void removeRow() {
+		StoredProcess row = row();
+		this.cluster.store.remove(HUB, List.of(new RemoveRequest(this.id, row.incarnation(), 0, row.epoch() + 1)));
 	}
 
 	private long takeRowElsewhere() {
+		return takeRowElsewhere(row().incarnation(), TakeCause.CONTINUED);
+	}
+
+	private long takeRowElsewhere(long incarnation, TakeCause cause) {
 		StoredProcess row = row();
 		long epoch = row.epoch() + 1;
-		this.cluster.store.take(HUB, List.of(new TakeRequest(this.id, Slots.of(this.id), row.incarnation(), epoch,
-				"isolated", row.spec(), TakeCause.CONTINUED)));
+		this.cluster.store.take(HUB, List
+			.of(new TakeRequest(this.id, Slots.of(this.id), incarnation, epoch, "isolated", row.spec(), cause)));
 		return epoch;
 	}
 
