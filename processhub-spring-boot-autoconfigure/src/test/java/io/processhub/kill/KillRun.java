@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
+import org.awaitility.Awaitility;
+
 import io.processhub.testing.DatabaseServer;
 import io.processhub.testing.TcpProxy;
 import io.processhub.testing.TcpProxy.Trouble;
@@ -113,6 +115,21 @@ final class KillRun implements AutoCloseable {
 		}
 		while (seconds() < end);
 		check();
+	}
+
+	/**
+	 * Wait until every node has changed a process of each type. A node that has just
+	 * restarted is ready before processes have migrated to that node.
+	 */
+	void awaitChangesOnEveryNode(List<String> types) {
+		for (int number = 0; number < Nodes.COUNT; number++) {
+			NodeJvm node = this.nodes.get(number);
+			for (String type : types) {
+				Awaitility.await("a change of a process of the type '%s' on %s".formatted(type, Nodes.name(number)))
+					.atMost(PATIENCE)
+					.until(() -> node.ask("changed " + type).join().equals("true"));
+			}
+		}
 	}
 
 	/**

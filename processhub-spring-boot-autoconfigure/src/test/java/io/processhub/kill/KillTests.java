@@ -99,10 +99,11 @@ class KillTests {
 	 */
 	@Test
 	void onlyKilledNodesLoseWhatIsNotSaved() throws IOException {
-		try (DatabaseServer server = DatabaseServer.postgresql();
-				KillRun run = start(server, List.of("none", "auto", "cluster"), "memory")) {
+		List<String> types = List.of("none", "auto", "cluster");
+		try (DatabaseServer server = DatabaseServer.postgresql(); KillRun run = start(server, types, "memory")) {
 			run.kill(List.of(Fault.END_NODE), DURATION);
 			assertThat(run.violations()).isEmpty();
+			run.awaitChangesOnEveryNode(types);
 			run.kill(List.of(Fault.KILL_NODE), Duration.ZERO);
 			assertThat(run.violations()).anySatisfy((violation) -> assertThat(violation).contains("has lost"))
 				.noneSatisfy((violation) -> assertThat(violation).startsWith("cluster"));

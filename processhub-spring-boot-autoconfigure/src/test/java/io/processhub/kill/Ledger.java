@@ -33,11 +33,20 @@ abstract class Ledger implements HandoverAware<Ledger.State>, ProcessLifecycle, 
 	 */
 	private static final Set<String> UNWILLING = ConcurrentHashMap.newKeySet();
 
+	private static final Set<String> CHANGED_TYPES = ConcurrentHashMap.newKeySet();
+
 	private Numbers numbers = new Numbers();
 
 	private String twice = "";
 
 	private String id = "";
+
+	/**
+	 * Return whether a process of a type has handled a change in this JVM.
+	 */
+	static boolean wasChangedOnThisNode(String type) {
+		return CHANGED_TYPES.contains(type);
+	}
 
 	@Override
 	public void started(ProcessContext context) {
@@ -52,10 +61,11 @@ abstract class Ledger implements HandoverAware<Ledger.State>, ProcessLifecycle, 
 	}
 
 	@OnMessage
-	long add(Add message) {
+	long add(Add message, ProcessContext context) {
 		if (!this.numbers.add(message.number())) {
 			this.twice += message.number() + ",";
 		}
+		CHANGED_TYPES.add(context.type());
 		return message.number();
 	}
 

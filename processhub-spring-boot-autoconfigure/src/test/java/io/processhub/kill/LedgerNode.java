@@ -67,6 +67,7 @@ final class LedgerNode {
 				.mapToObj((number) -> ProcessSpec.of(id + "-" + number, id))
 				.toList(), START_OPTIONS).toCompletionStage().thenAccept(StartResult::orThrow);
 			case "move" -> hub.move(id, request[3]);
+			case "changed" -> CompletableFuture.completedFuture(Ledger.wasChangedOnThisNode(id));
 			case "add" -> hub.call(id, new Ledger.Add(Long.parseLong(request[3])));
 			case "fail" -> fail(hub, id, Thrower.valueOf(request[3]));
 			case "restarts" -> CompletableFuture.completedFuture(hub.lookup(id).orElseThrow().instance().restarts());
