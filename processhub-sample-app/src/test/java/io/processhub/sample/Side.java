@@ -109,7 +109,12 @@ record Side(List<? extends SampleClient> nodes) {
 			.isEmpty();
 	}
 
-	private Map<String, List<String>> places() {
+	/**
+	 * Return the names of the nodes that run each process. The nodes are asked one after
+	 * another, so the result can omit or repeat a process that is migrating.
+	 * @return the names of the nodes by process id
+	 */
+	Map<String, List<String>> places() {
 		Map<String, List<String>> places = new HashMap<>();
 		this.nodes.forEach((node) -> node.live()
 			.forEach((live) -> places.computeIfAbsent(live.id(), (id) -> new ArrayList<>(1)).add(node.name())));

@@ -6,7 +6,9 @@
 package io.processhub.sample;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -48,6 +50,8 @@ final class Split {
 
 	private final Runnable healing;
 
+	private final Map<String, List<String>> formerPlaces;
+
 	private final long begin;
 
 	private Split(String what, ContainerCluster cluster, List<ContainerNode> part, List<ContainerNode> others,
@@ -57,6 +61,7 @@ final class Split {
 		this.part = part;
 		this.others = others;
 		this.healing = healing;
+		this.formerPlaces = cluster.side().places();
 		this.begin = System.nanoTime();
 		cut.run();
 	}
@@ -169,13 +174,21 @@ final class Split {
 	}
 
 	/**
-	 * Reconnect the nodes, and wait until all is at rest and runs once.
+	 * Reconnect the nodes, wait until the processes have returned to their former nodes,
+	 * and check that each process runs once.
 	 * @param ids the ids of all processes
 	 */
 	void heal(Set<String> ids) {
+		Map<String, List<String>> expected = new HashMap<>(this.formerPlaces);
+		expected.keySet().retainAll(ids);
 		long healed = System.nanoTime();
 		this.healing.run();
-		SampleCluster.await(HEALING).untilAsserted(() -> this.cluster.side().assertSettled(ids.size()));
+		SampleCluster.await(HEALING).untilAsserted(() -> {
+			// The nodes also appear settled before the migrations to the returning nodes
+			// have begun
+			assertThat(this.cluster.side().places()).containsAllEntriesOf(expected);
+			this.cluster.side().assertSettled(ids.size());
+		});
 		SampleCluster.print("%s: all nodes agree, and all %d run, %d ms after the network is whole again", this.what,
 				ids.size(), millisSince(healed));
 		this.cluster.side().assertEachRunsOnce(ids);
