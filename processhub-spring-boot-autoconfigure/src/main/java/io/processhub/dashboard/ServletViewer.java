@@ -8,7 +8,10 @@ package io.processhub.dashboard;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
@@ -19,12 +22,13 @@ import jakarta.servlet.WriteListener;
 /**
  * A {@link Viewer} that sends events to a browser page through a servlet container.
  * <p>
- * No lock is held while calling the container, because the container holds its own locks
- * when it calls back. Instead, only one thread writes at a time: a thread that finds
- * another one writing increments {@link #demand} and returns, and the writing thread does
- * the additional work.
+ * Only one thread writes at a time: a thread that finds another one writing increments
+ * {@link #demand} and returns, and the writing thread does the additional work. Only the
+ * callbacks that end the request wait for a write, see {@link #detach()}.
  */
 final class ServletViewer implements Viewer, WriteListener, AsyncListener {
+
+	private static final long DETACH_TIMEOUT_SECONDS = 5;
 
 	private final String hub;
 
@@ -42,11 +46,16 @@ final class ServletViewer implements Viewer, WriteListener, AsyncListener {
 	 */
 	private final AtomicInteger demand = new AtomicInteger();
 
+	/**
+	 * Held by the writing thread while that thread calls the container.
+	 */
+	private final Lock writing = new ReentrantLock();
+
 	private volatile boolean ready;
 
 	private volatile boolean ended;
 
-	private boolean completed;
+	private volatile boolean completed;
 
 	private boolean flushed = true;
 
@@ -109,23 +118,44 @@ final class ServletViewer implements Viewer, WriteListener, AsyncListener {
 
 	@Override
 	public void onError(AsyncEvent event) {
+		detach();
 		// Unless the request is completed during this callback, the container passes
 		// the disconnect to the error page of the application
-		this.ended = true;
 		complete();
 	}
 
 	@Override
 	public void onComplete(AsyncEvent event) {
-		this.ended = true;
+		detach();
 	}
 
 	@Override
 	public void onTimeout(AsyncEvent event) {
+		detach();
 	}
 
 	@Override
 	public void onStartAsync(AsyncEvent event) {
+	}
+
+	/**
+	 * Stop using the request, and wait for a write that is in progress. Tomcat reports a
+	 * disconnect on another thread before the failed write has returned, and reuses the
+	 * response after the callback. The rest of that write would then mark an unrelated
+	 * request of the application as failed. The wait has a timeout, because the container
+	 * holds its own locks during a callback and the writing thread may need one of them.
+	 */
+	private void detach() {
+		this.completed = true;
+		this.ended = true;
+		try {
+			if (this.writing.tryLock(DETACH_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+				this.writing.unlock();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	private void write() {
@@ -134,19 +164,29 @@ final class ServletViewer implements Viewer, WriteListener, AsyncListener {
 			return;
 		}
 		while (demand > 0) {
+			this.writing.lock();
 			try {
-				writeWaiting();
+				writeOrComplete();
 			}
-			catch (IOException | RuntimeException ex) {
-				// End the stream, because the browser has disconnected. Tomcat may report
-				// a disconnect with a NullPointerException instead of an IOException.
-				this.ended = true;
-			}
-			if (this.ended && !this.completed) {
-				this.completed = true;
-				complete();
+			finally {
+				this.writing.unlock();
 			}
 			demand = this.demand.addAndGet(-demand);
+		}
+	}
+
+	private void writeOrComplete() {
+		try {
+			writeWaiting();
+		}
+		catch (IOException | RuntimeException ex) {
+			// End the stream, because the browser has disconnected. Tomcat may report
+			// a disconnect with a NullPointerException instead of an IOException.
+			this.ended = true;
+		}
+		if (this.ended && !this.completed) {
+			this.completed = true;
+			complete();
 		}
 	}
 

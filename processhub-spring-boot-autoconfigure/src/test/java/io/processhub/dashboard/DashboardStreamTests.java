@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.lang.Thread.State;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -37,6 +38,7 @@ import io.processhub.testing.NewThreads;
 import static io.processhub.dashboard.FakeHub.ONE;
 import static io.processhub.dashboard.FakeHub.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
@@ -68,6 +70,7 @@ class DashboardStreamTests {
 		this.tomcat.setBaseDir(directory.toString());
 		this.tomcat.setPort(0);
 		this.tomcat.getConnector().setProperty("address", "127.0.0.1");
+		this.tomcat.getConnector().getProtocolHandler().setExecutor(this::runOnContainerThread);
 		Context context = this.tomcat.addContext("/app", null);
 		Tomcat.addServlet(context, "dashboard", new DashboardServlet(this.hub.hubs, this.feed, true, false, ""))
 			.setAsyncSupported(true);
@@ -123,6 +126,20 @@ class DashboardStreamTests {
 	}
 
 	@Test
+	void disconnectDoesNotBreakTheNextRequest() throws Exception {
+		open().body().close();
+		await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+			// The feed notices the disconnect only when it sends a change
+			this.hub.run(TWO, "process-" + this.hub.processes.size());
+			assertThat(this.threads.alive()).isEmpty();
+		});
+		Iterator<String> messages = messages(open());
+		assertThat(JsonPath.<String>read(messages.next(), "$.nodes[0].cells")).isEqualTo("2r");
+		this.hub.run(TWO, "b");
+		assertThat(JsonPath.<String>read(messages.next(), "$.nodes[0].cells")).isEqualTo("r");
+	}
+
+	@Test
 	void streamsEndWithTheFeedAndNoneIsOpenedAfterwards() throws Exception {
 		HttpResponse<InputStream> stream = open();
 		this.feed.stop();
@@ -146,6 +163,19 @@ class DashboardStreamTests {
 		given(this.hub.operations.isPartitioned()).willThrow(new IllegalStateException("for this test"))
 			.willReturn(true);
 		assertThat(JsonPath.<Boolean>read(messages.next(), "$.partitioned")).isTrue();
+	}
+
+	/**
+	 * Run a task of Tomcat. If a failed write of the feed has caused the task, let the
+	 * task overtake the rest of that write, as the scheduler of a busy machine does.
+	 */
+	private void runOnContainerThread(Runnable task) {
+		Thread container = new Thread(task, "container");
+		container.start();
+		if (Thread.currentThread().getName().startsWith("processhub-dashboard-")) {
+			await()
+				.until(() -> container.getState() == State.TERMINATED || container.getState() == State.TIMED_WAITING);
+		}
 	}
 
 	private HttpResponse<InputStream> open() throws IOException, InterruptedException {

@@ -8,6 +8,7 @@ package io.processhub.dashboard;
 import java.io.IOException;
 
 import jakarta.servlet.AsyncContext;
+import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.ServletResponse;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +19,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
@@ -83,6 +85,18 @@ class ServletViewerTests {
 		this.viewer.send(new byte[] { 'a' });
 		assertThat(this.viewer.isClosed()).isTrue();
 		then(this.request).should().complete();
+	}
+
+	@Test
+	void requestThatTheContainerHasCompletedIsNotUsedAgain() {
+		given(this.output.isReady()).willReturn(true);
+		this.viewer.onWritePossible();
+		this.viewer.onComplete(new AsyncEvent(this.request));
+		clearInvocations(this.request, this.output);
+		this.viewer.send(new byte[] { 'a' });
+		this.viewer.end();
+		then(this.output).shouldHaveNoInteractions();
+		then(this.request).shouldHaveNoInteractions();
 	}
 
 	@Test
