@@ -14,8 +14,8 @@ import io.processhub.wire.WireWriter;
  * their previous sequence numbers.
  *
  * @param incarnation the incarnation id of the sending hub
- * @param peerIncarnation the incarnation id that the sender last saw for the receiving
- * hub, or 0 if there is none
+ * @param peerIncarnation the incarnation id of the receiving hub in the last handshake,
+ * or 0 if the sender starts a new sequence
  * @param received the sequence number up to which the sender has received all messages
  */
 record Hello(long incarnation, long peerIncarnation, long received) {

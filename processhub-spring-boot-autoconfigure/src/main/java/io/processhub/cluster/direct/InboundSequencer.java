@@ -70,6 +70,17 @@ final class InboundSequencer {
 	}
 
 	/**
+	 * Continue with the messages that the other member retransmits on a new connection.
+	 * Earlier messages that are still missing will never arrive.
+	 * @param first the sequence number of the first retransmitted message
+	 */
+	synchronized void resume(long first) {
+		begin(first);
+		this.outOfOrder.clear();
+		this.received = Math.max(this.received, first - 1);
+	}
+
+	/**
 	 * Accept a message, and deliver all messages that are now in sequence.
 	 */
 	void accept(Packet packet) {

@@ -75,6 +75,13 @@ final class OutboundWindow {
 	}
 
 	/**
+	 * Skip the sequence numbers up to the given one. No message may be unacknowledged.
+	 */
+	void continueAfter(long sequence) {
+		this.lastSequence = Math.max(this.lastSequence, sequence);
+	}
+
+	/**
 	 * Remove the messages that the other member has received.
 	 * @return whether any message was removed
 	 */
@@ -152,6 +159,13 @@ final class OutboundWindow {
 		});
 		waiting.forEach((packet) -> lane(packet.lane()).recordRemoved(packet));
 		return waiting;
+	}
+
+	/**
+	 * Return whether a handshake has switched the lanes to sequence numbers.
+	 */
+	boolean isSequenced() {
+		return this.lanes.stream().noneMatch((outbound) -> outbound.mode == Mode.UNSEQUENCED);
 	}
 
 	void setMode(Mode mode) {

@@ -69,10 +69,15 @@ final class Peer {
 
 	/**
 	 * The incarnation id of the remote hub, which distinguishes it from hubs that ran on
-	 * that member before. Is 0 until a handshake completes, and again after
-	 * {@link #endSession}.
+	 * that member before. Is 0 until a hello packet or a fallback frame of that hub
+	 * arrives, and again after {@link #endSession}.
 	 */
 	private long remoteIncarnation;
+
+	/**
+	 * The incarnation id of the remote hub in the last session that has ended.
+	 */
+	private long endedIncarnation;
 
 	private @Nullable Link link;
 
@@ -371,7 +376,7 @@ final class Peer {
 					handleHello(from, Hello.fromBytes(packet.body()));
 					linkToFlush = from;
 				}
-				case BEGIN -> this.incoming.begin(packet.sequence());
+				case BEGIN -> this.incoming.resume(packet.sequence());
 				case MESSAGE, RECEIVED -> this.outgoing.acknowledged(packet.received());
 				case BYE -> endSession(false);
 				case UNKNOWN -> {
@@ -411,6 +416,14 @@ final class Peer {
 				}
 				return;
 			}
+			if (isFromHubWhoseHelloWasLost(message)) {
+				if (this.link != null) {
+					// Drop the frame, because the hello may still arrive and would reset
+					// the sequence. The messages are retransmitted.
+					return;
+				}
+				this.remoteIncarnation = message.from();
+			}
 			if (message.from() != this.remoteIncarnation || message.to() != this.messaging.incarnation()) {
 				this.messaging.fallback()
 					.send(this.member, Lane.REPLY, 0, message.refusedBy(this.messaging.incarnation()).toBytes());
@@ -429,6 +442,17 @@ final class Peer {
 				accept(packet);
 			}
 		}
+	}
+
+	/**
+	 * Return whether a frame comes from a hub that has completed a handshake, although
+	 * the connection broke before its own hello packet arrived here. A refusal would make
+	 * that hub resend its messages without sequence numbers, and they would arrive twice
+	 * if another of its frames were accepted after the next handshake.
+	 */
+	private boolean isFromHubWhoseHelloWasLost(FallbackFrame message) {
+		return this.remoteIncarnation == 0 && message.to() == this.messaging.incarnation()
+				&& message.from() != this.endedIncarnation;
 	}
 
 	private void accept(Packet packet) {
@@ -509,9 +533,7 @@ final class Peer {
 				this.greeted = false;
 				this.usingFallback = false;
 				this.stalls.linkActive();
-				established.write(Packet.of(Kind.HELLO,
-						new Hello(this.messaging.incarnation(), this.remoteIncarnation, this.incoming.received())
-							.toBytes()));
+				established.write(Packet.of(Kind.HELLO, hello().toBytes()));
 			}
 		}
 		if (other != established) {
@@ -520,6 +542,17 @@ final class Peer {
 		if (other != null) {
 			other.close();
 		}
+	}
+
+	/**
+	 * Create the hello packet. The packet names the remote hub only if the outgoing
+	 * messages continue a sequence. Otherwise the remote hub must reset its state,
+	 * because a node of an older version would keep the out-of-order messages of an
+	 * earlier session.
+	 */
+	private Hello hello() {
+		long continued = this.outgoing.isSequenced() ? this.remoteIncarnation : 0;
+		return new Hello(this.messaging.incarnation(), continued, this.incoming.received());
 	}
 
 	private void handleHello(Link from, Hello hello) {
@@ -534,6 +567,12 @@ final class Peer {
 			}
 			this.remoteIncarnation = hello.incarnation();
 			this.incoming.reset();
+		}
+		if (!this.outgoing.isSequenced()) {
+			// The remote hub keeps an earlier session if our hello is lost, and would
+			// drop
+			// messages with the numbers of that session as duplicates
+			this.outgoing.continueAfter(hello.received());
 		}
 		this.greeted = true;
 		this.messaging.fallback().recordActivity(this.member);
@@ -603,6 +642,9 @@ final class Peer {
 	 * if they may have been delivered
 	 */
 	private void endSession(boolean resend) {
+		if (this.remoteIncarnation != 0) {
+			this.endedIncarnation = this.remoteIncarnation;
+		}
 		this.remoteIncarnation = 0;
 		this.usingFallback = false;
 		this.incoming.reset();

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.processhub.cluster.Lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 /**
  * Tests for {@link DirectMessaging}.
@@ -230,6 +231,92 @@ class DirectMessagingTests {
 	}
 
 	@Test
+	void brokenHandshakesOnASlowNetworkNeitherBlockNorRepeatMessages() {
+		LongStream.range(0, 1000).forEach(DirectMessagingTests::runWithBrokenHandshakes);
+	}
+
+	private static void runWithBrokenHandshakes(long seed) {
+		Wires wires = new Wires(seed);
+		wires.slowness = 1 + wires.random.nextInt(300);
+		wires.helloLoss = 0.5;
+		wires.helloDelayMillis = wires.random.nextBoolean() ? 600 : 0;
+		Wires.Member first = wires.join("a");
+		Wires.Member second = wires.join("b");
+		for (int i = 0; i < 20; i++) {
+			send(first, "b", i, i + 1);
+			send(second, "a", i, i + 1);
+			wires.run(Duration.ofMillis(wires.random.nextInt(300)));
+			wires.open = wires.random.nextInt(4) > 0;
+			if (wires.random.nextInt(5) == 0) {
+				first.resetAll();
+			}
+		}
+		assertAllArrive(wires, first, 20, second, 20, seed);
+	}
+
+	@Test
+	void helloThatArrivesAfterAFallbackFrameDoesNotRepeatMessages() {
+		LongStream.range(0, 200).forEach(DirectMessagingTests::runWithLateHello);
+	}
+
+	private static void runWithLateHello(long seed) {
+		Wires wires = new Wires(seed);
+		wires.helloDelayMillis = 400;
+		Wires.Member first = wires.join("a");
+		Wires.Member second = wires.join("b");
+		send(first, "b", 0, 1);
+		while (first.heard.isEmpty()) {
+			wires.run(Duration.ofMillis(10));
+		}
+		send(first, "b", 1, 3);
+		wires.run(Duration.ofMillis(10));
+		wires.open = false;
+		first.resetAll();
+		assertAllArrive(wires, first, 3, second, 0, seed);
+	}
+
+	@Test
+	void newSequenceIsReceivedAfterOnlyOneMemberHasForgottenTheOther() {
+		LongStream.range(0, 100).forEach(DirectMessagingTests::runWithForgottenMember);
+	}
+
+	private static void runWithForgottenMember(long seed) {
+		Wires wires = new Wires(seed);
+		Wires.Member first = wires.join("a");
+		Wires.Member second = wires.join("b");
+		connect(wires, first, second);
+		send(second, "a", 1, 10);
+		wires.run(Duration.ofSeconds(1));
+		wires.open = false;
+		second.forget(first);
+		send(first, "b", 1, 10);
+		wires.run(Duration.ofMillis(wires.random.nextInt(500)));
+		wires.open = true;
+		wires.helloLoss = 0.5;
+		for (int i = 10; i < 20; i++) {
+			send(second, "a", i, i + 1);
+			wires.run(Duration.ofMillis(wires.random.nextInt(500)));
+		}
+		assertAllArrive(wires, first, 10, second, 20, seed);
+	}
+
+	@Test
+	void frameThatIsRepeatedAfterItsHubHasClosedIsNotDeliveredAgain() {
+		Wires.Member first = this.wires.join("a");
+		Wires.Member second = this.wires.join("b");
+		connect(this.wires, first, second);
+		this.wires.open = false;
+		first.cutAll();
+		first.messaging.send("b", Lane.MESSAGE, 0, new byte[] { 0, 0, 1 });
+		this.wires.run(Duration.ofSeconds(1));
+		Runnable delivery = second.lastDelivery;
+		first.end();
+		this.wires.run(Duration.ofMillis(10));
+		delivery.run();
+		assertThat(second.arrived.get("a" + Lane.MESSAGE + 0)).containsExactly(0, 1);
+	}
+
+	@Test
 	void hubThatBeginsAnewOnTheSameMemberIsReached() {
 		Wires.Member first = this.wires.join("a");
 		Wires.Member second = this.wires.join("b");
@@ -281,6 +368,15 @@ class DirectMessagingTests {
 				}
 			}
 		}
+	}
+
+	private static void assertAllArrive(Wires wires, Wires.Member first, int fromFirst, Wires.Member second,
+			int fromSecond, long seed) {
+		wires.run(Duration.ofSeconds(20));
+		assertThatCode(() -> {
+			assertArrived(first, second, fromFirst);
+			assertArrived(second, first, fromSecond);
+		}).as("seed %d", seed).doesNotThrowAnyException();
 	}
 
 	private static void assertArrived(Wires.Member from, Wires.Member to, int count) {

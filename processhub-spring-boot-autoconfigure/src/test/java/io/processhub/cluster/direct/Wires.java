@@ -63,6 +63,18 @@ final class Wires implements HubScheduler {
 	double breaking;
 
 	/**
+	 * The probability that a connection breaks just before a hello packet arrives. The
+	 * other member may have received its own hello packet by then.
+	 */
+	double helloLoss;
+
+	/**
+	 * The maximum extra delay of a hello packet and the packets behind it. Such packets
+	 * still arrive if only their sender has seen the connection break.
+	 */
+	int helloDelayMillis;
+
+	/**
 	 * The members whose packets on connections vanish, as does their closing of one.
 	 */
 	final Set<String> muted = new HashSet<>();
@@ -86,6 +98,11 @@ final class Wires implements HubScheduler {
 	 * The minimum time between two deliveries of the detour with the same key.
 	 */
 	Duration detourSpacing = Duration.ZERO;
+
+	/**
+	 * The factor by which all delays of the network are multiplied.
+	 */
+	int slowness = 1;
 
 	Wires(long seed) {
 		this.random = new Random(seed);
@@ -122,7 +139,11 @@ final class Wires implements HubScheduler {
 	}
 
 	void after(int fromMicros, int toMicros, Runnable task) {
-		schedule(Duration.ofNanos((fromMicros + this.random.nextInt(toMicros - fromMicros)) * 1000L), task);
+		schedule(Duration.ofNanos(delayNanos(fromMicros + this.random.nextInt(toMicros - fromMicros))), task);
+	}
+
+	private long delayNanos(int micros) {
+		return 1000L * micros * this.slowness;
 	}
 
 	void run(Duration time) {
@@ -183,6 +204,12 @@ final class Wires implements HubScheduler {
 		 * How many packets came by connections.
 		 */
 		int direct;
+
+		/**
+		 * Delivers the message again that has last arrived by the detour.
+		 */
+		Runnable lastDelivery = () -> {
+		};
 
 		Member(String name) {
 			this.name = name;
@@ -255,13 +282,14 @@ final class Wires implements HubScheduler {
 			}
 			String way = member + lane + key;
 			long arrival = Math.max(this.due.getOrDefault(way, 0L) + Wires.this.detourSpacing.toNanos(),
-					Wires.this.now + 100_000L * (1 + Wires.this.random.nextInt(50)));
+					Wires.this.now + delayNanos(100 * (1 + Wires.this.random.nextInt(50))));
 			this.due.put(way, arrival);
 			schedule(Duration.ofNanos(arrival - Wires.this.now), () -> {
 				this.underWay.merge(member + lane, -1, Integer::sum);
 				MessageReceiver receiver = to.receiver;
 				if (receiver != null) {
-					receiver.receive(this.name, lane, message, null);
+					to.lastDelivery = () -> receiver.receive(this.name, lane, message, null);
+					to.lastDelivery.run();
 				}
 			});
 		}
@@ -331,6 +359,26 @@ final class Wires implements HubScheduler {
 			});
 		}
 
+		/**
+		 * Let only this member see another member leave and return.
+		 */
+		void forget(Member other) {
+			Wires.this.members.remove(other.name);
+			this.listeners.forEach(Runnable::run);
+			run(Duration.ZERO);
+			Wires.this.members.put(other.name, other);
+		}
+
+		/**
+		 * Break all connections, and let the other members notice it half a second later.
+		 */
+		void resetAll() {
+			for (Wire wire : List.copyOf(this.wires)) {
+				wire.down();
+				schedule(Duration.ofMillis(500), wire::cut);
+			}
+		}
+
 		void cutAll() {
 			List.copyOf(this.wires).forEach(Wire::cut);
 		}
@@ -394,9 +442,16 @@ final class Wires implements HubScheduler {
 			if (this.cut || isSilent()) {
 				return;
 			}
-			this.due = Math.max(this.due, Wires.this.now + 1000L * (20 + Wires.this.random.nextInt(200)));
+			this.due = Math.max(this.due, Wires.this.now + delayNanos(20 + Wires.this.random.nextInt(200)));
+			if (Wires.this.helloDelayMillis > 0 && packets.stream().anyMatch(Wire::isHello)) {
+				this.due += 1_000_000L * Wires.this.random.nextInt(Wires.this.helloDelayMillis);
+			}
 			// Longer than the other side takes to hear of the connection
-			schedule(Duration.ofNanos(this.due - Wires.this.now + 300_000), () -> packets.forEach((packet) -> {
+			schedule(Duration.ofNanos(this.due - Wires.this.now + delayNanos(300)), () -> packets.forEach((packet) -> {
+				if (isHello(packet) && Wires.this.helloLoss > 0
+						&& Wires.this.random.nextDouble() < Wires.this.helloLoss) {
+					cut();
+				}
 				LinkListener listener = this.to.listener;
 				if (!this.cut && listener != null) {
 					this.to.direct++;
@@ -413,6 +468,10 @@ final class Wires implements HubScheduler {
 			else {
 				after(300, 400, this::cut);
 			}
+		}
+
+		private static boolean isHello(Packet packet) {
+			return packet.kind() == Packet.Kind.HELLO;
 		}
 
 		private boolean isSilent() {
