@@ -132,6 +132,16 @@ class QuorumSimulationTests {
 		assertThat(run.trace()).noneMatch((event) -> event.contains("reset of the quorum"));
 	}
 
+	/**
+	 * In this course, the first connection of a joining node breaks during the handshake,
+	 * and a delayed fallback frame arrives after the next handshake.
+	 */
+	@Test
+	void nodeIsReachedAfterABrokenHandshake() {
+		SimulationPlan plan = churn(QuorumPlan.DYNAMIC_QUORUM);
+		assertThat(SimulationRun.of(plan.course(1798979455), plan).failure()).isNull();
+	}
+
 	private static QuorumPlan churn(PartitionToleranceStrategy quorum) {
 		return new QuorumPlan(Durability.CLUSTER, 3, quorum) {
 
