@@ -103,7 +103,10 @@ class SimulatedTwin implements ProcessLifecycle, HandoverAware<Object>, RoleAwar
 			return handled(present, message);
 		}
 		long now = this.member.cluster().world().millis();
-		this.member.cluster().slowHandlers().record(present.id(), now, now + delay / 1_000_000);
+		this.member.cluster()
+			.slowHandlers()
+			.record(present.id(), this.member.name(), this.member.cluster().plan().maxConcurrency(this.member), now,
+					now + delay / 1_000_000);
 		CompletableFuture<Object> answer = new CompletableFuture<>();
 		this.member.later(delay, () -> answer.complete(handled(present, message)));
 		return answer;

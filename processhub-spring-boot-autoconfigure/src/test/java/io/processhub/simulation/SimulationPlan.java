@@ -316,7 +316,7 @@ class SimulationPlan {
 			.withJsonSerializer(FORM)
 			.withMaxConcurrency(maxConcurrency(member));
 		if (isCallerRuns()) {
-			kept = kept.withMaxConcurrency(0).withCallerRuns();
+			kept = kept.withCallerRuns();
 		}
 		OnDemand onDemand = hasRooms() ? new OnDemand(Rooms.PATTERN, Duration.ofSeconds(2)) : null;
 		Map<String, ProcessType> types = new TreeMap<>(Map.of(TYPE, kept.withOnDemand(onDemand)));
@@ -330,11 +330,11 @@ class SimulationPlan {
 	}
 
 	/**
-	 * Return a limit on every other member. Only bursts reach it, so calls are not held
-	 * up for long.
+	 * Return a limit on every other member, unless handlers run on the calling thread.
+	 * Only bursts and slow handlers reach the limit.
 	 */
-	private static int maxConcurrency(SimulatedMember member) {
-		return (member.name().hashCode() % 2 == 0) ? 4 : 0;
+	final int maxConcurrency(SimulatedMember member) {
+		return (!isCallerRuns() && member.name().hashCode() % 2 == 0) ? 4 : 0;
 	}
 
 	HubEngineStrategies strategies() {

@@ -36,24 +36,37 @@ class SlowHandlersTests {
 
 	@Test
 	void processIsSaturatedIfItWasIdleForLessThanASecond() {
-		this.handlers.record("p0", 1000, 3000);
-		this.handlers.record("p0", 3900, 6300);
+		this.handlers.record("p0", "n1", 0, 1000, 3000);
+		this.handlers.record("p0", "n1", 0, 3900, 6300);
 		assertThat(this.handlers.wasSaturated("p0", 1000, 6000)).isTrue();
 		assertThat(this.handlers.wasSaturated("p0", 800, 5800)).isFalse();
 		assertThat(this.handlers.wasSaturated("p1", 1000, 6000)).isFalse();
 	}
 
 	@Test
+	void waitCountsOnlyWhileSlowHandlersUseUpTheConcurrencyLimitOfTheNode() {
+		this.handlers.record("p0", "n1", 2, 1000, 2000);
+		this.handlers.record("p1", "n2", 2, 1000, 2000);
+		this.handlers.record("p2", "n1", 2, 2000, 6000);
+		this.handlers.record("p3", "n1", 2, 2000, 6000);
+		this.handlers.record("p4", "n2", 2, 2000, 6000);
+		this.handlers.record("p5", "n2", 2, 2000, 4000);
+		assertThat(this.handlers.wasSaturated("p0", 1000, 6000)).isTrue();
+		assertThat(this.handlers.wasSaturated("p1", 1000, 6000)).isFalse();
+		assertThat(this.handlers.wasSaturated("p6", 1000, 6000)).isFalse();
+	}
+
+	@Test
 	void timeOutsideOfTheCallDoesNotCount() {
-		this.handlers.record("p0", 0, 3000);
-		this.handlers.record("p0", 5000, 9000);
+		this.handlers.record("p0", "n1", 0, 0, 3000);
+		this.handlers.record("p0", "n1", 0, 5000, 9000);
 		assertThat(this.handlers.wasSaturated("p0", 1000, 6000)).isFalse();
 	}
 
 	@Test
 	void concurrentHandlersOfReplicasCountOnce() {
-		this.handlers.record("p0", 1000, 3500);
-		this.handlers.record("p0", 1000, 3500);
+		this.handlers.record("p0", "n1", 0, 1000, 3500);
+		this.handlers.record("p0", "n2", 0, 1000, 3500);
 		assertThat(this.handlers.wasSaturated("p0", 1000, 6000)).isFalse();
 	}
 
