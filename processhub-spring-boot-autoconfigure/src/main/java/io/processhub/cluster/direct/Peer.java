@@ -570,8 +570,7 @@ final class Peer {
 		}
 		if (!this.outgoing.isSequenced()) {
 			// The remote hub keeps an earlier session if our hello is lost, and would
-			// drop
-			// messages with the numbers of that session as duplicates
+			// drop messages with the numbers of that session as duplicates
 			this.outgoing.continueAfter(hello.received());
 		}
 		this.greeted = true;

@@ -265,9 +265,10 @@ class DirectMessagingTests {
 		Wires.Member first = wires.join("a");
 		Wires.Member second = wires.join("b");
 		send(first, "b", 0, 1);
-		while (first.heard.isEmpty()) {
+		for (int i = 0; i < 100 && first.heard.isEmpty(); i++) {
 			wires.run(Duration.ofMillis(10));
 		}
+		assertThat(first.heard).as("seed %d", seed).contains("b");
 		send(first, "b", 1, 3);
 		wires.run(Duration.ofMillis(10));
 		wires.open = false;
