@@ -85,6 +85,17 @@ class CallDeduplicationTableTests {
 		assertThat(calls.find((1L << 40) + 1, true)).isNull();
 	}
 
+	@Test
+	void evictedCallIsRecognizedUntilCallsOfSixtyFourOtherNodesAreEvicted() {
+		add(CALLER);
+		LongStream.rangeClosed(1, 63).forEach((node) -> add(OTHER_CALLER + (node << 40)));
+		LongStream.rangeClosed(1, 200).forEach((call) -> add(OTHER_CALLER + (1L << 40) + call));
+		assertThat(read(this.calls.toBytes()).deduplicationTable().find(CALLER, true)).isEqualTo(RecordedReply.EVICTED);
+		LongStream.rangeClosed(0, CallDeduplicationTable.CAPACITY)
+			.forEach((call) -> add(OTHER_CALLER + (64L << 40) + call));
+		assertThat(this.calls.find(CALLER, true)).isNull();
+	}
+
 	private static Snapshot read(byte @Nullable [] book) {
 		return SnapshotFormat.fromColumns(new StoredState(1, null, book));
 	}
