@@ -7,6 +7,7 @@ package io.processhub.sample;
 
 import java.util.List;
 
+import org.springframework.context.annotation.Profile;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
@@ -25,6 +26,7 @@ import io.processhub.ProcessHubOperations;
  */
 @RestController
 @RequestMapping("/api/rooms/{number}/guests")
+@Profile("!memory")
 class RoomController {
 
 	private final ProcessHubOperations hub;
