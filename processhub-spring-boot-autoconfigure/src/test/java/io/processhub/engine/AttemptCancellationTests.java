@@ -82,8 +82,16 @@ class AttemptCancellationTests {
 						MessageHandlers.forAll((instance, message, context) -> handle(message)))
 					.withOnDemand(new OnDemand("clerk*", TIMEOUT))
 				: new TaskType("job", String.class, HandlerMethod.NONE, invoker, this.concurrency, Duration.ZERO,
-						(task) -> "", TIMEOUT)
+						AttemptCancellationTests::keyOf, TIMEOUT)
 					.queueType(null);
+	}
+
+	/**
+	 * Return the text before the slash of a task, or the empty key if there is no slash.
+	 */
+	private static String keyOf(Object task) {
+		int slash = task.toString().indexOf('/');
+		return (slash < 0) ? "" : task.toString().substring(0, slash);
 	}
 
 	@Test
@@ -259,20 +267,47 @@ class AttemptCancellationTests {
 		assertThat(this.begun).hasSize(300);
 	}
 
+	@Test
+	void abandonedAttemptsOfOneKeyLeaveTheReserveToOtherKeys() {
+		this.concurrency = 8;
+		Member member = this.cluster.join("m1");
+		send(member, QUEUE, Collections.nCopies(300, "ignore").toArray(String[]::new));
+		// 32 rounds reach the limit of the method, and 32 more could fill the reserve
+		this.cluster.advance(TIMEOUT.plusSeconds(10).multipliedBy(65));
+		send(member, QUEUE, "healthy/1", "healthy/2");
+		assertThat(this.begun).filteredOn((task) -> !task.equals("ignore")).containsExactly("healthy/1", "healthy/2");
+		assertThat(this.hanging).hasSize(257);
+		this.hanging.get(256).complete(null);
+		this.cluster.advance(SECOND);
+		assertThat(this.hanging).hasSize(258);
+	}
+
+	@Test
+	void keyWithAnAbandonedAttemptBelowTheLimitCanUseTheReserve() {
+		this.concurrency = 256;
+		Member member = this.cluster.join("m1");
+		send(member, QUEUE, "ignore");
+		this.cluster.advance(TIMEOUT.plusSeconds(15));
+		send(member, QUEUE, Collections.nCopies(256, "other/hang").toArray(String[]::new));
+		assertThat(this.hanging).hasSize(256);
+		send(member, QUEUE, "next");
+		assertThat(this.begun).endsWith("next");
+	}
+
 	private CompletableFuture<Void> handle(Object message) {
 		this.begun.add(message);
 		if (message.equals("async")) {
 			this.hanging.add(CompletableFuture.supplyAsync(() -> null, this.handedOver::add));
 			return this.hanging.get(0);
 		}
-		if (!List.of("hang", "ignore").contains(message)) {
+		if (!List.of("hang", "other/hang", "ignore").contains(message)) {
 			return CompletableFuture.completedFuture(null);
 		}
 		CompletableFuture<Void> result = new CompletableFuture<>() {
 
 			@Override
 			public boolean cancel(boolean interrupt) {
-				return message.equals("hang") && super.cancel(interrupt);
+				return !message.equals("ignore") && super.cancel(interrupt);
 			}
 
 		};

@@ -162,7 +162,9 @@ final class TaskQueues {
 	 * @param idle whether the queue has no running task
 	 */
 	boolean hasCapacityFor(TaskQueue queue, boolean idle) {
-		boolean available = this.worker.capacity(idle) > 0;
+		// A queue whose attempts are abandoned becomes idle again and again, and would
+		// otherwise take the whole reserve
+		boolean available = this.worker.capacity(idle && !this.runner.usesReserve(queue.id())) > 0;
 		if (!available) {
 			this.waitingForCapacity.add(queue);
 		}

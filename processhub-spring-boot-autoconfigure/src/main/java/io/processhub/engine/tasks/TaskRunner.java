@@ -8,6 +8,7 @@ package io.processhub.engine.tasks;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,11 @@ final class TaskRunner {
 	 */
 	private final Map<TaskExecution, AttemptProbe> attempts = new LinkedHashMap<>();
 
+	/**
+	 * The attempts that were started beyond the regular limit, with their queues.
+	 */
+	private final Map<TaskExecution, String> inReserve = new HashMap<>();
+
 	final TaskType type;
 
 	final TaskEnvironment environment;
@@ -94,10 +100,11 @@ final class TaskRunner {
 	/**
 	 * Return how many more attempts this node can start. A reserve of threads for idle
 	 * queues keeps the hung tasks of some keys from blocking all other keys.
-	 * @param idleQueue whether the queue has no running task
+	 * @param idleQueue whether the queue has no running task and no attempt in the
+	 * reserve
 	 */
 	synchronized int capacity(boolean idleQueue) {
-		int limit = Math.max(MAX_THREADS, this.type.concurrency()) + (idleQueue ? RESERVED_THREADS : 0);
+		int limit = regularLimit() + (idleQueue ? RESERVED_THREADS : 0);
 		int threads = (this.discoveringPool ? INITIAL_THREADS : limit) - this.attempts.size();
 		if (threads <= 0) {
 			this.exhausted = true;
@@ -107,12 +114,27 @@ final class TaskRunner {
 		return (share != null) ? Math.min(threads, share.availableTo(this.listener)) : threads;
 	}
 
+	private int regularLimit() {
+		return Math.max(MAX_THREADS, this.type.concurrency());
+	}
+
+	/**
+	 * Return whether an attempt of a queue, even an abandoned one, holds a thread of the
+	 * reserve.
+	 */
+	synchronized boolean usesReserve(String queue) {
+		return this.inReserve.containsValue(queue);
+	}
+
 	/**
 	 * Reserve capacity for an attempt, which the caller must start.
 	 */
 	synchronized TaskExecution prepare(ReceivedMessage message) {
 		TaskConnections share = this.connections;
 		TaskExecution execution = new TaskExecution(this, message, (share != null) ? requestConnection(share) : null);
+		if (this.attempts.size() >= regularLimit()) {
+			this.inReserve.put(execution, message.processId());
+		}
 		this.attempts.put(execution,
 				new AttemptProbe(message, this.environment.context().now(), execution.cancellation));
 		if (this.discoveringPool && this.attempts.size() == INITIAL_THREADS) {
@@ -138,7 +160,7 @@ final class TaskRunner {
 		boolean awaited;
 		synchronized (this) {
 			this.attempts.remove(execution);
-			awaited = this.exhausted;
+			awaited = this.inReserve.remove(execution) != null || this.exhausted;
 			this.exhausted = false;
 		}
 		if (awaited) {
