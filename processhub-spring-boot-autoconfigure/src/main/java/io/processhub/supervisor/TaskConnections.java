@@ -16,12 +16,14 @@ import java.util.function.IntSupplier;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The share of a connection pool that the transactional tasks of all hubs may use
  * together. A task method that has no connection may exceed the share, so that one slow
- * method does not block the others. The last connection is always left to the
- * application, unless the pool has only one. Thread-safe.
+ * method does not block the others. For the same reason, one key of a method leaves a
+ * connection of the share to the other keys. The last connection of the pool is always
+ * left to the application, unless the pool has only one. Thread-safe.
  */
 public final class TaskConnections {
 
@@ -33,6 +35,8 @@ public final class TaskConnections {
 	private static final int MIN_SHARED_POOL = 3;
 
 	private final Map<Borrower, Integer> borrowed = new HashMap<>();
+
+	private final Map<Key, Integer> borrowedByKey = new HashMap<>();
 
 	private final Set<Permit> pending = new LinkedHashSet<>();
 
@@ -55,9 +59,10 @@ public final class TaskConnections {
 	/**
 	 * Return how many more connections a borrower may use. If there are none, the
 	 * borrower is notified when its turn comes.
+	 * @param key the key of the tasks, or {@code null} to apply no limit for a key
 	 */
-	public synchronized int availableTo(Borrower borrower) {
-		int available = count(borrower);
+	public synchronized int availableTo(Borrower borrower, @Nullable String key) {
+		int available = count(borrower, key);
 		if (available == 0) {
 			this.waiting.add(borrower);
 			warnIfBlockedByAnother(borrower);
@@ -65,14 +70,19 @@ public final class TaskConnections {
 		return available;
 	}
 
-	private int count(Borrower borrower) {
+	private int count(Borrower borrower, @Nullable String key) {
 		int size = this.poolSize.getAsInt();
 		if (size == 0) {
 			return Integer.MAX_VALUE;
 		}
 		int share = Math.max(1, Math.min(size - 2, ConnectionShare.limit(size)));
 		int reserved = (this.used < size - 1 && !this.borrowed.containsKey(borrower)) ? 1 : 0;
-		return Math.max(reserved, share - this.used);
+		int available = Math.max(reserved, share - this.used);
+		if (key == null) {
+			return available;
+		}
+		int held = this.borrowedByKey.getOrDefault(new Key(borrower, key), 0);
+		return Math.min(available, Math.max(0, Math.max(1, share - 1) - held));
 	}
 
 	private void warnIfBlockedByAnother(Borrower borrower) {
@@ -88,9 +98,10 @@ public final class TaskConnections {
 	/**
 	 * Request a connection without blocking. The permit must be released, even if it is
 	 * never granted.
+	 * @param key the key of the task, or {@code null} if the method has no keys
 	 */
-	public synchronized Permit request(Borrower borrower) {
-		Permit permit = new Permit(borrower);
+	public synchronized Permit request(Borrower borrower, @Nullable String key) {
+		Permit permit = new Permit(borrower, key);
 		this.pending.add(permit);
 		grantInOrder();
 		warnIfBlockedByAnother(borrower);
@@ -100,21 +111,29 @@ public final class TaskConnections {
 	private void grantInOrder() {
 		for (Iterator<Permit> permits = this.pending.iterator(); permits.hasNext();) {
 			Permit permit = permits.next();
-			if (count(permit.borrower) > 0) {
+			if (count(permit.borrower, permit.key) > 0) {
 				permits.remove();
-				this.used++;
-				this.borrowed.merge(permit.borrower, 1, Integer::sum);
+				account(permit, 1);
 				permit.granted.countDown();
 			}
 		}
+	}
+
+	private void account(Permit permit, int change) {
+		this.used += change;
+		this.borrowed.merge(permit.borrower, change, TaskConnections::sumUnlessZero);
+		this.borrowedByKey.merge(new Key(permit.borrower, permit.key), change, TaskConnections::sumUnlessZero);
+	}
+
+	private static @Nullable Integer sumUnlessZero(Integer count, Integer change) {
+		return (count + change != 0) ? count + change : null;
 	}
 
 	private void release(Permit permit) {
 		List<Borrower> candidates;
 		synchronized (this) {
 			if (!this.pending.remove(permit)) {
-				this.used--;
-				this.borrowed.computeIfPresent(permit.borrower, (borrower, count) -> (count > 1) ? count - 1 : null);
+				account(permit, -1);
 			}
 			grantInOrder();
 			candidates = List.copyOf(this.waiting);
@@ -127,7 +146,10 @@ public final class TaskConnections {
 	}
 
 	private synchronized boolean takeTurn(Borrower borrower) {
-		return count(borrower) > 0 && this.waiting.remove(borrower);
+		return count(borrower, null) > 0 && this.waiting.remove(borrower);
+	}
+
+	private record Key(Borrower borrower, @Nullable String value) {
 	}
 
 	/**
@@ -149,8 +171,11 @@ public final class TaskConnections {
 
 		private final Borrower borrower;
 
-		private Permit(Borrower borrower) {
+		private final @Nullable String key;
+
+		private Permit(Borrower borrower, @Nullable String key) {
 			this.borrower = borrower;
+			this.key = key;
 		}
 
 		public void await() throws InterruptedException {

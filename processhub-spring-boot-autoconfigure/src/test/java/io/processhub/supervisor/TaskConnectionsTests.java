@@ -8,6 +8,7 @@ package io.processhub.supervisor;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,17 @@ class TaskConnectionsTests {
 		assertThat(new BusyTask(share).permits).hasSize(forFirst);
 		assertThat(new BusyTask(share).permits).hasSize(forSecond);
 		assertThat(new BusyTask(share).permits).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "3, 1, 0", "4, 1, 1", "5, 2, 1", "10, 7, 1" })
+	void busyKeyLeavesAConnectionOfTheShareToOtherKeys(int poolSize, int forKey, int forOtherKeys) {
+		TaskConnections share = new TaskConnections(() -> poolSize);
+		BusyTask task = new BusyTask(share, "busy");
+		assertThat(task.permits).hasSize(forKey);
+		assertThat(share.availableTo(task, "other")).isEqualTo(forOtherKeys);
+		task.permits.remove(0).release();
+		assertThat(task.permits).hasSize(forKey);
 	}
 
 	@Test
@@ -58,7 +70,7 @@ class TaskConnectionsTests {
 	void permitThatWasNeverGrantedFreesNoConnection() {
 		TaskConnections share = new TaskConnections(() -> 2);
 		BusyTask task = new BusyTask(share);
-		share.request(task).release();
+		share.request(task, null).release();
 		assertThat(task.permits).hasSize(1);
 	}
 
@@ -68,15 +80,22 @@ class TaskConnectionsTests {
 
 		private final TaskConnections share;
 
+		private final @Nullable String key;
+
 		BusyTask(TaskConnections share) {
+			this(share, null);
+		}
+
+		BusyTask(TaskConnections share, @Nullable String key) {
 			this.share = share;
+			this.key = key;
 			onAvailable();
 		}
 
 		@Override
 		public void onAvailable() {
-			while (this.share.availableTo(this) > 0) {
-				this.permits.add(this.share.request(this));
+			while (this.share.availableTo(this, this.key) > 0) {
+				this.permits.add(this.share.request(this, this.key));
 			}
 		}
 

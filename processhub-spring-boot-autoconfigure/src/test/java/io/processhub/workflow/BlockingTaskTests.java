@@ -229,6 +229,24 @@ class BlockingTaskTests {
 	}
 
 	@Test
+	void hungTransactionalTasksOfOneKeyDoNotBlockAnotherKey() throws Exception {
+		start(TransactionSetup.H2_JDBC);
+		this.steps.on("hung", (run) -> {
+			this.begun.release();
+			this.gate.get();
+		});
+		IntStream.range(0, 10).forEach((task) -> this.hub.submit(new Export("hung", 0)));
+		this.begun.acquire(2);
+		this.steps.on("healthy", (run) -> this.begun.release());
+		IntStream.range(0, 3).forEach((task) -> this.hub.submit(new Export("healthy", 1)));
+		WAIT.until(() -> this.steps.runs("healthy").size() == 3);
+		assertThat(this.steps.runs("hung")).hasSize(2);
+		this.gate.complete(null);
+		assertThat(failures()).isEmpty();
+		assertThat(this.steps.runs("hung")).hasSize(10);
+	}
+
+	@Test
 	void waitingForAnExhaustedPoolUsesNoAttempt(CapturedOutput output) throws Exception {
 		start(TransactionSetup.H2_JPA, "spring.datasource.hikari.connection-timeout=1000");
 		List<Connection> connections = new ArrayList<>();

@@ -162,9 +162,7 @@ final class TaskQueues {
 	 * @param idle whether the queue has no running task
 	 */
 	boolean hasCapacityFor(TaskQueue queue, boolean idle) {
-		// A queue whose attempts are abandoned becomes idle again and again, and would
-		// otherwise take the whole reserve
-		boolean available = this.worker.capacity(idle && !this.runner.usesReserve(queue.id())) > 0;
+		boolean available = this.worker.capacity(queue.id(), idle) > 0;
 		if (!available) {
 			this.waitingForCapacity.add(queue);
 		}
@@ -172,7 +170,7 @@ final class TaskQueues {
 	}
 
 	synchronized void onCapacity() {
-		for (int turns = this.waitingForCapacity.size(); turns > 0 && this.worker.capacity(true) > 0; turns--) {
+		for (int turns = this.waitingForCapacity.size(); turns > 0 && this.worker.capacity(null, true) > 0; turns--) {
 			TaskQueue next = this.waitingForCapacity.iterator().next();
 			this.waitingForCapacity.remove(next);
 			next.advance();

@@ -100,30 +100,30 @@ final class TaskRunner {
 	/**
 	 * Return how many more attempts this node can start. A reserve of threads for idle
 	 * queues keeps the hung tasks of some keys from blocking all other keys.
-	 * @param idleQueue whether the queue has no running task and no attempt in the
-	 * reserve
+	 * @param queue the id of the queue, or {@code null} for a queue without attempts
+	 * @param idle whether the queue has no running task
 	 */
-	synchronized int capacity(boolean idleQueue) {
-		int limit = regularLimit() + (idleQueue ? RESERVED_THREADS : 0);
+	synchronized int capacity(@Nullable String queue, boolean idle) {
+		// A queue whose attempts are abandoned becomes idle again and again, and would
+		// otherwise take the whole reserve
+		boolean mayUseReserve = idle && !this.inReserve.containsValue(queue);
+		int limit = regularLimit() + (mayUseReserve ? RESERVED_THREADS : 0);
 		int threads = (this.discoveringPool ? INITIAL_THREADS : limit) - this.attempts.size();
 		if (threads <= 0) {
 			this.exhausted = true;
 			return 0;
 		}
 		TaskConnections share = this.connections;
-		return (share != null) ? Math.min(threads, share.availableTo(this.listener)) : threads;
+		return (share != null) ? Math.min(threads, share.availableTo(this.listener, keyOf(queue))) : threads;
 	}
 
 	private int regularLimit() {
 		return Math.max(MAX_THREADS, this.type.concurrency());
 	}
 
-	/**
-	 * Return whether an attempt of a queue, even an abandoned one, holds a thread of the
-	 * reserve.
-	 */
-	synchronized boolean usesReserve(String queue) {
-		return this.inReserve.containsValue(queue);
+	private static @Nullable String keyOf(@Nullable String queue) {
+		String key = (queue != null) ? TaskType.keyOf(queue) : "";
+		return key.isEmpty() ? null : key;
 	}
 
 	/**
@@ -131,7 +131,8 @@ final class TaskRunner {
 	 */
 	synchronized TaskExecution prepare(ReceivedMessage message) {
 		TaskConnections share = this.connections;
-		TaskExecution execution = new TaskExecution(this, message, (share != null) ? requestConnection(share) : null);
+		TaskExecution execution = new TaskExecution(this, message,
+				(share != null) ? requestConnection(share, message) : null);
 		if (this.attempts.size() >= regularLimit()) {
 			this.inReserve.put(execution, message.processId());
 		}
@@ -143,10 +144,10 @@ final class TaskRunner {
 		return execution;
 	}
 
-	TaskConnections.Permit requestConnection(TaskConnections share) {
+	TaskConnections.Permit requestConnection(TaskConnections share, ReceivedMessage message) {
 		this.connections = share;
 		endPoolDiscovery();
-		return share.request(this.listener);
+		return share.request(this.listener, keyOf(message.processId()));
 	}
 
 	private synchronized void endPoolDiscovery() {

@@ -100,7 +100,7 @@ final class TaskTransaction implements TransactionListener {
 		this.cancellation.throwIfCancelled();
 		this.cancellation.suspendTimeout();
 		if (this.permit == null) {
-			this.permit = this.runner.requestConnection(share);
+			this.permit = this.runner.requestConnection(share, this.message);
 		}
 		try {
 			this.permit.await();

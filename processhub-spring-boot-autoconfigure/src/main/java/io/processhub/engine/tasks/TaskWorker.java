@@ -103,8 +103,8 @@ final class TaskWorker {
 		return this.byQueue.values().stream().flatMap((each) -> each.unfinished.values().stream()).toList();
 	}
 
-	int capacity(boolean idleQueue) {
-		return Math.max(0, this.owner.runner.capacity(idleQueue) - this.starting);
+	int capacity(@Nullable String queue, boolean idle) {
+		return Math.max(0, this.owner.runner.capacity(queue, idle) - this.starting);
 	}
 
 	/**
@@ -230,7 +230,7 @@ final class TaskWorker {
 		boolean accepts = unrecorded(queue) <= Math.min(concurrency, MAX_UNRECORDED) && this.owner.mayRunHere()
 				&& this.owner.cluster.acceptsGrants(queue, member)
 				&& this.lastStarts.allowGrant(queue, member, isStarting(queue), this.context.now());
-		return accepts ? Math.max(0, Math.min(capacity(false), concurrency - running(queue))) : 0;
+		return accepts ? Math.max(0, Math.min(capacity(queue, false), concurrency - running(queue))) : 0;
 	}
 
 	private static final class Attempts {
