@@ -102,7 +102,8 @@ final class ReadBackComparison {
 			return hasSameKind(elements, other, position, doubt) && hasSameElements(elements, other, position, doubt);
 		}
 		if (value.getClass() != read.getClass()) {
-			return (doubted || NameableClasses.isJdk(value.getClass())) && value.equals(read);
+			return (doubted || NameableClasses.isJdk(value.getClass())) && value.equals(read)
+					&& !(doubt == Doubt.UNNAMED && losesFieldsOfSubclass(value, read));
 		}
 		if (value instanceof Object[] elements) {
 			return hasSameElements(Arrays.asList(elements), Arrays.asList((Object[]) read), position, doubt);
@@ -118,6 +119,16 @@ final class ReadBackComparison {
 		}
 		return NameableClasses.isJdk(value.getClass()) ? isSameJdkObject(value, read)
 				: isSameObject(value, read, position, doubt);
+	}
+
+	/**
+	 * Return whether the copy is of a superclass that lacks a field with a value. An
+	 * inherited {@code equals} method does not compare such a field.
+	 */
+	private static boolean losesFieldsOfSubclass(Object value, Object read) {
+		return read.getClass().isInstance(value) && DataTypes.ownFields(value.getClass())
+			.stream()
+			.anyMatch((field) -> !field.getDeclaringClass().isInstance(read) && DataTypes.isSet(field, value));
 	}
 
 	private boolean isSameJdkObject(Object value, Object read) {

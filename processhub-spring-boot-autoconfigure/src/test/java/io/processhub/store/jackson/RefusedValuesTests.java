@@ -110,7 +110,14 @@ class RefusedValuesTests {
 		}
 		Ticket anonymous = new Ticket() {
 		};
-		return Stream.of(
+		Identified withoutFields = new Identified() {
+		};
+		Identified withField = new Identified() {
+
+			int discount = 5;
+
+		};
+		return Stream.of(arguments(Identified.class, withoutFields, withField, "part", "named class"),
 				arguments(type(List.class, Ticket.class), List.of(new Ticket()), List.of(new Ticket(), anonymous),
 						"part[1]", "named class"),
 				arguments(type(List.class, String.class), new Tags(), tags, "part.version", "record"),
@@ -256,6 +263,22 @@ class RefusedValuesTests {
 	static final class Shadowing extends Ticket {
 
 		int cents;
+
+	}
+
+	static class Identified {
+
+		int id = 1;
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Identified identified && identified.id == this.id;
+		}
+
+		@Override
+		public int hashCode() {
+			return this.id;
+		}
 
 	}
 
