@@ -11,6 +11,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
 import org.springframework.util.ClassUtils;
 
@@ -25,6 +26,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.RequestOptions;
+import io.processhub.store.ProcessStore;
 import io.processhub.test.TestHubNode;
 import io.processhub.workflow.Clerk.Declined;
 import io.processhub.workflow.Clerk.Reactive;
@@ -79,6 +81,18 @@ class JournalTests extends AbstractWorkflowTests {
 		assertThat(entries(ID)).hasSize(3)
 			.allMatch((entry) -> entry.outcome() == Outcome.ROLLED_BACK && ATOMIC.equals(entry.sender())
 					&& entry.errorMessage() == null);
+	}
+
+	@Test
+	void requestWhoseRunsWereLostHasAnUnknownAttempt(@Autowired ProcessStore store) {
+		this.hub.tasks("Jobs.Job").pause().join();
+		ask(ID, (context) -> context.request(new Job("a")));
+		loseAllRuns(store);
+		this.hub.tasks("Jobs.Job").resume().join();
+		advance(30);
+		assertThat(lines(ID)).endsWith("REQUEST Jobs.Job SUCCEEDED", "ATTEMPT Jobs.Job UNKNOWN #1 unknown",
+				"FAILURE Jobs.Job SUCCEEDED #1 unknown");
+		assertThat(messages()).isEmpty();
 	}
 
 	@Test

@@ -29,6 +29,7 @@ import io.processhub.MessageStatus;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.StoredQuery;
+import io.processhub.store.ProcessStore;
 import io.processhub.workflow.Clerk.Declined;
 import io.processhub.workflow.Clerk.Later;
 import io.processhub.workflow.Clerk.Reactive;
@@ -196,6 +197,32 @@ class RequestTests extends AbstractWorkflowTests {
 			.extracting(Run::key)
 			.containsOnly(this.steps.runs("refund").get(0).key());
 		assertThat(isStored("listed-1")).isEqualTo(startedAgain);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "task, false", "task, true", "absent, false", "absent, true" })
+	void requestOfAStoppedRequesterIsADeadLetterIfItsRunsWereLost(String recipient, boolean startedAgain,
+			@Autowired ProcessStore store) {
+		this.hub.tasks("Jobs.Job").pause().join();
+		request(recipient, "a");
+		this.hub.stop(REQUESTER).join().orThrow();
+		if (startedAgain) {
+			log(REQUESTER);
+		}
+		loseAllRuns(store);
+		this.hub.tasks("Jobs.Job").resume().join();
+		this.hub.start(ProcessSpec.of("absent", "plain")).join().orThrow();
+		advance(30);
+		assertThat(this.steps.runs("a")).isEmpty();
+		assertThat(messages()).singleElement().satisfies((message) -> {
+			assertThat(message.status()).isEqualTo(MessageStatus.FAILED);
+			assertThat(message.error()).contains("lost with their node");
+		});
+		this.hub.repeatMessage(messages().get(0).id()).join();
+		assertThat(messages()).isEmpty();
+		assertThat(this.steps.runs("a")).hasSize(1);
+		assertThat(this.steps.runs("unknown a")).isEmpty();
+		assertThat(isStored(REQUESTER)).isEqualTo(startedAgain);
 	}
 
 	@Test

@@ -57,7 +57,8 @@ enum OutcomeType {
 		return header.watchdog() ? WATCHDOG : switch (header.kind()) {
 			case TASK, REQUEST -> null;
 			case REPLY -> document.errorText().isPresent() ? END_OF_STREAM : REPLY;
-			case FAILURE -> hasException ? FAILED : ABANDONED;
+			// A failure after lost runs may have an error text but no exception
+			case FAILURE -> (hasException || document.errorText().isPresent()) ? FAILED : ABANDONED;
 			case EXCEPTION -> hasException ? COMMITTED_EXCEPTION : UNSTORABLE_REPLY;
 			case TIMEOUT -> TIMEOUT;
 			case MISSING -> OVERDUE;

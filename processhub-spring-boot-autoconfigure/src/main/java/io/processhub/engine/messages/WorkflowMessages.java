@@ -267,8 +267,11 @@ public final class WorkflowMessages {
 						header.recipient(), header.requester(),
 						new WorkflowHeader.Expected(header.expected().reply(), false, false), null)),
 				(key) -> RequestKeys.toBegun(key, id));
-		MessageTable.writeError(outcome.errorText().orElseGet(failure.toFailure()::toString), failure.types().get(0),
-				(error) -> this.table.workflows().replaceWithDeadLetter(hub, id, request, failure.attempts(), error));
+		// A failure after lost runs may name neither its exception nor its attempt
+		String exception = failure.types().isEmpty() ? LostRunsException.class.getName() : failure.types().get(0);
+		int attempts = Math.max(1, failure.attempts());
+		MessageTable.writeError(outcome.errorText().orElseGet(failure.toFailure()::toString), exception,
+				(error) -> this.table.workflows().replaceWithDeadLetter(hub, id, request, attempts, error));
 		this.warnings.warn(
 				() -> "The request %s to %s of hub '%s' has failed, and is kept as the dead letter %d because its requester '%s' has been stopped or has no @OnFailure method: %s"
 					.formatted(request.name(), TaskType.describe(header.recipient()), hub, id, header.requester(),
