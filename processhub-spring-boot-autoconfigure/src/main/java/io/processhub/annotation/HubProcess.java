@@ -138,7 +138,8 @@ public @interface HubProcess {
 	 * fast. Such a call takes about a tenth of the usual time. However, the handler can
 	 * then read and change state that is bound to the caller's thread, such as a
 	 * transaction, the MDC or the security context. By default, handlers run on the
-	 * worker threads of the hub.
+	 * worker threads of the hub. So does the handler of a {@link Durability#STORE STORE}
+	 * process whose caller has a transaction open.
 	 * @return whether handlers may run on the caller's thread
 	 */
 	boolean callerRuns() default false;

@@ -112,6 +112,17 @@ public interface ProcessStore {
 	}
 
 	/**
+	 * Return whether the calling thread is within the scope of a transaction, even of one
+	 * in which state cannot be saved. The handler of a stored process does not run on
+	 * such a thread of its caller. Must not block.
+	 * @return whether the thread is within a transaction; by default, whether there is a
+	 * {@link #transaction()}
+	 */
+	default boolean isInTransaction() {
+		return transaction() != null;
+	}
+
+	/**
 	 * Remove processes that have ended permanently. Their epochs are kept as tombstones
 	 * for a while, so that an instance that has missed the removal cannot bring them
 	 * back. A tombstone must not retain the spec, the state or any other data of the

@@ -188,12 +188,6 @@ final class Cell extends StoppableCell {
 		return (current != null) ? current.callId() : 0;
 	}
 
-	@Override
-	public boolean isOnCallersThread() {
-		Turn current = this.turn;
-		return current != null && current.isOnCallersThread();
-	}
-
 	/**
 	 * Determine the next piece of work. Called under the monitor.
 	 */

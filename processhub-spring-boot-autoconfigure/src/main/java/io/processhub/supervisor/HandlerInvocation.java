@@ -125,11 +125,21 @@ final class HandlerInvocation {
 		catch (Throwable ex) {
 			return finishMessage(Outcome.undeliverable(this.context, this.cell.id, this.envelope, ex));
 		}
-		if (this.turn.isOnCallersThread() && !handler.isQuick()) {
+		if (this.turn.isOnCallersThread() && (!handler.isQuick() || isStoredAndInTransaction())) {
 			this.turn.continueOnWorker();
 			return null;
 		}
 		return handle(message, handler);
+	}
+
+	/**
+	 * Return whether the process is stored and this thread is within a transaction. The
+	 * checkpoints and durable messages of such a process join any transaction on the
+	 * thread of the handler. They must not join the caller's, which commits only after
+	 * the reply, and a transaction that the handler begins must not become part of it.
+	 */
+	private boolean isStoredAndInTransaction() {
+		return this.persistence.storeCommits() != null && this.cell.stateWriter().isInTransaction();
 	}
 
 	private MessageHandler handlerOf(Object message) {

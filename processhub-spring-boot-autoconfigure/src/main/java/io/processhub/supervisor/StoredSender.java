@@ -83,14 +83,6 @@ public final class StoredSender {
 	}
 
 	/**
-	 * Return whether a transaction that is open on this thread belongs to the handler. If
-	 * the handler runs on the thread of its caller, the transaction may be the caller's.
-	 */
-	public boolean ownsTransactions() {
-		return !this.instance.cell().isOnCallersThread() || this.commits.isInHandlerTransaction();
-	}
-
-	/**
 	 * Return a probe with which any thread can check whether the current handler is
 	 * waiting for a future.
 	 * @return a supplier of an object that stays the same for the duration of one wait,

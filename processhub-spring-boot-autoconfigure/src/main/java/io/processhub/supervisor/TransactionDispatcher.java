@@ -43,7 +43,7 @@ final class TransactionDispatcher implements TransactionListener {
 				turn.transaction(origin);
 				beforeHandlerTransaction(turn, commits);
 			}
-			else if (!turn.isOnCallersThread()) {
+			else {
 				commits.beforeTransaction();
 			}
 		});

@@ -8,6 +8,8 @@ package io.processhub.transaction;
 import java.util.List;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A stored process that adds an entry to its state and then runs the {@link Script} of
  * that entry.
@@ -57,6 +59,16 @@ interface Account {
 	 * The message for {@link #note(String)}.
 	 */
 	record Note(String entry) {
+	}
+
+	/**
+	 * Adds an entry without a transaction if the handler runs on a certain thread, and
+	 * replies whether it does.
+	 *
+	 * @param thread the name of the thread, or {@code null} to add the entry on any
+	 * @param entry the entry, or {@code null} to add none
+	 */
+	record NoteIfOn(@Nullable String thread, @Nullable String entry) {
 	}
 
 	/**

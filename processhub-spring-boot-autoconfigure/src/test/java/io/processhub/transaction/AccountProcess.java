@@ -172,4 +172,25 @@ abstract class AccountProcess implements Account {
 
 	}
 
+	/**
+	 * May run on the thread of its caller.
+	 */
+	@HubProcess(value = "inline", onDemand = "inline-*", durable = Durability.STORE, callerRuns = true)
+	static class CallerRuns extends OnMethod {
+
+		CallerRuns(ProcessContext context, BeanFactory beans) {
+			super(context, beans);
+		}
+
+		@OnMessage
+		boolean on(Account.NoteIfOn message) throws Objection {
+			boolean matches = Thread.currentThread().getName().equals(message.thread());
+			if (message.entry() != null && (matches || message.thread() == null)) {
+				add(message.entry());
+			}
+			return matches;
+		}
+
+	}
+
 }

@@ -161,7 +161,7 @@ final class Bank extends DatabaseCluster {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class })
 	@Import({ TransactionConfiguration.class, AccountProcess.OnMethod.class, AccountProcess.OnClass.class,
-			AccountProcess.Atomic.class })
+			AccountProcess.Atomic.class, AccountProcess.CallerRuns.class })
 	static class Application {
 
 	}

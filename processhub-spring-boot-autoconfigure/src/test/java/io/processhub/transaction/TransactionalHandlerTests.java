@@ -50,6 +50,7 @@ import io.processhub.transaction.Account.Book;
 import io.processhub.transaction.Account.BookLater;
 import io.processhub.transaction.Account.BookWithReceipt;
 import io.processhub.transaction.Account.Note;
+import io.processhub.transaction.Account.NoteIfOn;
 import io.processhub.transaction.Account.Objection;
 import io.processhub.transaction.Bank.Row;
 import io.processhub.transaction.Script.Handler;
@@ -58,6 +59,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -477,6 +479,80 @@ class TransactionalHandlerTests {
 		}
 
 		@Test
+		void transactionBegunOnTheCallersThreadCommitsItsCheckpointAndMessage() throws Objection {
+			openOnTheCallersNode();
+			CompletableFuture<Row> committed = new CompletableFuture<>();
+			this.script.on("second", (handler) -> handler.transaction().executeWithoutResult((status) -> {
+				writeWithCheckpointAndMessage(handler, "second");
+				readAtCommit(handler, committed);
+			}));
+			noteOnThisThread("second");
+			assertThat(committed.join().entries()).containsExactly("first", "second");
+			assertThat(this.bank.received(this.id)).containsExactly("second");
+			this.bank.assertWritten(this.id, "first", "second");
+		}
+
+		@Test
+		void rollbackOfATransactionBegunOnTheCallersThreadUndoesItsCheckpoint() throws Objection {
+			openOnTheCallersNode();
+			this.script.on("undone", (handler) -> handler.transaction().executeWithoutResult((status) -> {
+				handler.write("undone");
+				handler.context().checkpoint();
+				rollBack(handler, Rollback.EXCEPTION);
+			}));
+			assertThatException().isThrownBy(() -> noteOnThisThread("undone")).withMessageContaining("Declined");
+			this.bank.assertWritten(this.id, "first");
+		}
+
+		@Test
+		void rollbackOfATransactionBegunOnTheCallersThreadDiscardsItsMessage() throws Objection {
+			openOnTheCallersNode();
+			this.script.on("kept", (handler) -> handler.transaction().executeWithoutResult((status) -> {
+				handler.send("undone");
+				status.setRollbackOnly();
+			}));
+			noteOnThisThread("kept");
+			assertThat(this.bank.received(this.id)).isEmpty();
+		}
+
+		@ParameterizedTest
+		@CsvSource({ "false, false", "true, false", "true, true" })
+		void rollbackOfTheCallerUndoesNothingOfAQuickHandler(boolean begins, boolean fromListener) throws Objection {
+			openOnTheCallersNode();
+			this.script.on("second", (handler) -> {
+				if (begins) {
+					handler.transaction()
+						.executeWithoutResult((status) -> writeWithCheckpointAndMessage(handler, "second"));
+				}
+				else {
+					handler.context().checkpoint();
+					handler.send("second");
+				}
+			});
+			noteOnThisThread(null);
+			Runnable note = () -> call(new NoteIfOn(null, "second")).join();
+			this.bank.bean(TransactionTemplate.class).executeWithoutResult((status) -> {
+				status.setRollbackOnly();
+				if (!fromListener) {
+					note.run();
+					return;
+				}
+				TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+					@Override
+					public void afterCompletion(int outcome) {
+						note.run();
+					}
+
+				});
+			});
+			assertEntries("first", "second");
+			assertThat(this.bank.received(this.id)).containsExactly("second");
+			assertThat(this.bank.database().ledger(this.id))
+				.isEqualTo(begins ? List.of("first", "second") : List.of("first"));
+		}
+
+		@Test
 		void rollbackWithinTheHandlerKeepsTheFields() throws Objection {
 			open("method");
 			this.script.on("kept", (handler) -> handler.transaction().executeWithoutResult((status) -> {
@@ -701,6 +777,28 @@ class TransactionalHandlerTests {
 			this.account = this.bank.account(this.id);
 			book("first");
 			this.bank.move(this.id, 1);
+		}
+
+		private void openOnTheCallersNode() throws Objection {
+			open("inline");
+			this.bank.move(this.id, 0);
+		}
+
+		/**
+		 * Repeat a call until its handler counts as quick and runs on this thread.
+		 */
+		private void noteOnThisThread(@Nullable String entry) {
+			NoteIfOn note = new NoteIfOn(Thread.currentThread().getName(), entry);
+			await().atMost(Bank.TIMEOUT)
+				.pollInSameThread()
+				.pollInterval(Duration.ofMillis(1))
+				.until(() -> Boolean.TRUE.equals(call(note).join()));
+		}
+
+		private void writeWithCheckpointAndMessage(Handler handler, String entry) {
+			handler.write(entry);
+			handler.context().checkpoint();
+			handler.send(entry);
 		}
 
 		private void book(String entry) throws Objection {

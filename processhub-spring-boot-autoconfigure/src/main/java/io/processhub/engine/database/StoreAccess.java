@@ -139,6 +139,10 @@ public final class StoreAccess {
 		return (this.store != null) ? this.store.transaction() : null;
 	}
 
+	public boolean isInTransaction() {
+		return this.store != null && this.store.isInTransaction();
+	}
+
 	private synchronized void watchLater() {
 		if (!this.watching) {
 			this.watching = true;

@@ -209,8 +209,7 @@ public final class DurableSender {
 	}
 
 	private @Nullable MessageTransaction joinTransaction(@Nullable StoredSender process) {
-		MessageTransaction transaction = (process == null || process.ownsTransactions()) ? this.table.transaction()
-				: null;
+		MessageTransaction transaction = this.table.transaction();
 		if (transaction != null && process != null) {
 			process.join(transaction);
 		}

@@ -214,6 +214,11 @@ public final class FailoverStateWriter implements StateWriter {
 		return (transaction != null) ? new GuardedTransaction(transaction) : null;
 	}
 
+	@Override
+	public boolean isInTransaction() {
+		return this.writer.isInTransaction();
+	}
+
 	private boolean shouldFailOver() {
 		return this.store.lag().compareTo(FAILOVER_LAG) >= 0 && this.checkpoints.isAvailable()
 				&& !this.nodes.cluster().others().isEmpty();

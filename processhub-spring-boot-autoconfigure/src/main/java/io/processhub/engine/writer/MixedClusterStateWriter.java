@@ -80,6 +80,11 @@ public final class MixedClusterStateWriter implements StateWriter {
 	}
 
 	@Override
+	public boolean isInTransaction() {
+		return this.delegate.isInTransaction();
+	}
+
+	@Override
 	public boolean isTransactionSufficient() {
 		return !isMixed();
 	}

@@ -60,6 +60,11 @@ public final class MonitoredStateWriter implements StateWriter {
 	}
 
 	@Override
+	public boolean isInTransaction() {
+		return this.delegate.isInTransaction();
+	}
+
+	@Override
 	public boolean isTransactionSufficient() {
 		return this.delegate.isTransactionSufficient();
 	}

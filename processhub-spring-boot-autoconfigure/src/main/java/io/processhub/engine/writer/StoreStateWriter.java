@@ -297,6 +297,11 @@ public final class StoreStateWriter implements StateWriter {
 		return (open != null) ? new JoinedTransaction(open) : null;
 	}
 
+	@Override
+	public boolean isInTransaction() {
+		return this.store.isInTransaction();
+	}
+
 	/**
 	 * Saves state in a transaction of the application.
 	 */

@@ -29,6 +29,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import io.processhub.store.CommitReader;
 import io.processhub.store.JournalStore;
@@ -239,6 +240,14 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	public @Nullable StoreTransaction transaction() {
 		return JdbcStoreTransaction.on(this.applicationDataSource, this.states, this.messageRows, this.markers,
 				this.joined);
+	}
+
+	@Override
+	public boolean isInTransaction() {
+		// Either is enough. After the commit, a listener has no synchronization, but the
+		// connection is still bound. A scope without a transaction may hide an outer one
+		return TransactionSynchronizationManager.isActualTransactionActive()
+				|| TransactionSynchronizationManager.isSynchronizationActive();
 	}
 
 	@Override

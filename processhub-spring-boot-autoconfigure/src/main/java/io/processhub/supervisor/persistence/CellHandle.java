@@ -56,11 +56,6 @@ public interface CellHandle {
 	long currentCallId();
 
 	/**
-	 * Return whether the current handler runs on the thread of its caller.
-	 */
-	boolean isOnCallersThread();
-
-	/**
 	 * Return whether a stop has been requested. Called under the monitor.
 	 */
 	boolean isEnding();

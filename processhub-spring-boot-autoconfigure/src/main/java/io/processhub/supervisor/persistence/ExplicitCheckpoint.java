@@ -64,12 +64,8 @@ final class ExplicitCheckpoint {
 
 	void start(CheckpointFuture result) {
 		this.requested = true;
-		// If the handler runs on its caller's thread, an open transaction may be the
-		// caller's. Do not join that one, because it commits only after the reply
 		StoreCommits commits = this.persistence.storeCommits();
-		boolean ownsTransactions = commits != null
-				&& (!this.cell.isOnCallersThread() || commits.isInHandlerTransaction());
-		StateTransaction transaction = ownsTransactions ? this.cell.stateWriter().transaction() : null;
+		StateTransaction transaction = (commits != null) ? this.cell.stateWriter().transaction() : null;
 		ProjectedState projected = this.persistence.projected();
 		if (transaction == null && projected != null) {
 			projected.checkpoint(this.instance, result);

@@ -60,6 +60,14 @@ public interface StateWriter {
 	}
 
 	/**
+	 * Return whether the calling thread is within the scope of a transaction, even of one
+	 * in which a snapshot cannot be written.
+	 */
+	default boolean isInTransaction() {
+		return transaction() != null;
+	}
+
+	/**
 	 * Return whether a snapshot that is committed in a transaction is visible to every
 	 * node that may run the process next. It is not if some nodes do not use the store
 	 * for this process type. The snapshot must then also be passed to {@link #write}.

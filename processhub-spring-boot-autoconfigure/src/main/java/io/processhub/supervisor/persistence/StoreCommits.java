@@ -285,15 +285,6 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Return whether a transaction that is declared on the current handler is open. On a
-	 * caller's thread, this distinguishes the handler's transaction from the caller's.
-	 */
-	public boolean isInHandlerTransaction() {
-		HandlerTransaction current = this.transaction;
-		return this.unjoined != null || (current != null && !current.hasEnded());
-	}
-
-	/**
 	 * Return whether the transaction of the current handler has yet to write the state.
 	 */
 	public boolean awaitsSnapshot() {

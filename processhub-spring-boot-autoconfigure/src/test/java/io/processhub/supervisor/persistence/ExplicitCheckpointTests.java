@@ -161,15 +161,6 @@ class ExplicitCheckpointTests {
 	}
 
 	@Test
-	void checkpointDoesNotJoinTheTransactionOfTheCaller() {
-		this.cell.onCallersThread = true;
-		TestWriter.Transaction transaction = this.cell.writer.begin();
-		this.cell.checkpoint("a");
-		assertThat(transaction.written).isEmpty();
-		assertThat(this.cell.writer.states()).containsExactly("a");
-	}
-
-	@Test
 	void checkpointInATransactionWaitsForTheWriteInFlight() {
 		TestOutput earlier = this.cell.change(TestOutput.call(1), "a");
 		this.cell.whileWaiting(this.cell.writer::acknowledge);

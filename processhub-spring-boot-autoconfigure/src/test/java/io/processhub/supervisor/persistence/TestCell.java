@@ -59,8 +59,6 @@ final class TestCell implements CellHandle {
 
 	@Nullable Projection projection;
 
-	boolean onCallersThread;
-
 	boolean ending;
 
 	boolean stopped;
@@ -241,11 +239,6 @@ final class TestCell implements CellHandle {
 	@Override
 	public long currentCallId() {
 		return this.callId;
-	}
-
-	@Override
-	public boolean isOnCallersThread() {
-		return this.onCallersThread;
 	}
 
 	@Override

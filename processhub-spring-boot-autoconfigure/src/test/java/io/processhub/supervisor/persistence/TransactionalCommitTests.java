@@ -93,15 +93,6 @@ class TransactionalCommitTests {
 		assertThat(this.transaction.inFlightAtBegin).isZero();
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void handlerOwnsItsTransactionOnlyUntilTheCommit(boolean readOnly) {
-		begin(readOnly);
-		assertThat(this.cell.commits().isInHandlerTransaction()).isTrue();
-		commit();
-		assertThat(this.cell.commits().isInHandlerTransaction()).isFalse();
-	}
-
 	@Test
 	void readOnlyHandlerCommitsTheStateOnlyIfItSendsADurableMessage() {
 		begin(true);
@@ -197,7 +188,6 @@ class TransactionalCommitTests {
 
 	@Test
 	void rollbackOfACheckpointInTheHandlerTransactionDoesNotCrashTheInstance() {
-		this.cell.onCallersThread = true;
 		begin(false);
 		CompletableFuture<Void> checkpoint = this.cell.checkpoint("a");
 		rollBack(false);
