@@ -30,6 +30,8 @@ public final class PendingMessage {
 
 	private boolean optional;
 
+	private boolean replacement;
+
 	public PendingMessage(MessageChange change) {
 		this(change, change instanceof NewMessage);
 	}
@@ -68,6 +70,19 @@ public final class PendingMessage {
 
 	public boolean isOptional() {
 		return this.optional;
+	}
+
+	/**
+	 * Create a message that takes the place of the message with the same key.
+	 */
+	public static PendingMessage replacement(NewMessage change) {
+		PendingMessage message = new PendingMessage(change);
+		message.replacement = true;
+		return message;
+	}
+
+	public boolean isReplacement() {
+		return this.replacement;
 	}
 
 	public boolean isJournalEntry() {

@@ -16,8 +16,10 @@ import org.springframework.util.Assert;
 
 import io.processhub.state.OpenRequest;
 import io.processhub.state.OpenRequests;
+import io.processhub.state.PendingMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageTransaction;
+import io.processhub.store.NewMessage;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.persistence.StoreCommits;
 import io.processhub.work.Worker;
@@ -114,7 +116,15 @@ public final class StoredSender {
 	 * @return a stage that completes with whether the change is known to be committed
 	 */
 	public CompletionStage<Boolean> include(MessageChange change) {
-		CompletionStage<Boolean> committed = this.commits.include(change).committed();
+		return include(new PendingMessage(change));
+	}
+
+	public CompletionStage<Boolean> includeReplacement(NewMessage message) {
+		return include(PendingMessage.replacement(message));
+	}
+
+	private CompletionStage<Boolean> include(PendingMessage message) {
+		CompletionStage<Boolean> committed = this.commits.include(message).committed();
 		// A callback on another thread may have outlived its handler
 		this.instance.cell().scheduleIfNeeded();
 		return committed;
@@ -124,8 +134,8 @@ public final class StoredSender {
 	 * Cancel a delayed message together with the next write of the state.
 	 * @see StoreCommits#cancel
 	 */
-	public boolean cancel(String key, Supplier<Optional<Long>> stored) {
-		return this.commits.cancel(key, stored);
+	public boolean cancel(String key, Supplier<Optional<Long>> delayed, Supplier<Optional<Long>> handled) {
+		return this.commits.cancel(key, delayed, handled);
 	}
 
 	public @Nullable HandlerJournal journal() {

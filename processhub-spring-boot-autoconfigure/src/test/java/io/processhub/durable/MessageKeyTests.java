@@ -154,6 +154,49 @@ class MessageKeyTests {
 			assertHandled("first", "second");
 		}
 
+		@ParameterizedTest
+		@EnumSource
+		void duplicatesOfADelayedMessageStayIgnoredAfterItsCancellation(Commit commit) {
+			SendOptions keyed = SendOptions.durable().key(this.id);
+			send("first", this.later).join();
+			commit(commit, () -> {
+				send("duplicate", keyed);
+				send("delayed duplicate", keyed.after(Duration.ofHours(1)));
+				assertThat(this.hub.cancelMessage(this.id).join()).isTrue();
+				return send("second", keyed);
+			});
+			assertHandled("second");
+			assertThat(messages(MessageStatus.DELAYED)).isEmpty();
+		}
+
+		@ParameterizedTest
+		@EnumSource
+		void duplicatesOfAHandledMessageStayIgnoredAfterItsKeyIsFreed(Commit commit) {
+			SendOptions keyed = SendOptions.durable().key(this.id);
+			send("first", keyed).join();
+			assertHandled("first");
+			commit(commit, () -> {
+				send("duplicate", keyed);
+				send("delayed duplicate", keyed.after(Duration.ofHours(1)));
+				assertThat(this.hub.cancelMessage(this.id).join()).isFalse();
+				return send("second", keyed);
+			});
+			assertHandled("first", "second");
+		}
+
+		@ParameterizedTest
+		@EnumSource
+		void replacementThatIsDueIsNotCancelled(Commit commit) {
+			send("first", this.later).join();
+			commit(commit, () -> {
+				CompletableFuture<Void> sent = send("second", this.now);
+				assertThat(this.hub.cancelMessage(this.id).join()).isFalse();
+				return sent;
+			});
+			assertHandled("second");
+			assertThat(messages(MessageStatus.DELAYED)).isEmpty();
+		}
+
 		@Test
 		void rollbackKeepsTheOldMessage() {
 			send("old", this.later).join();

@@ -46,6 +46,17 @@ class CancellationTests extends AbstractWorkflowTests {
 	}
 
 	@Test
+	void duplicateOfAnUncommittedMessageIsNotDeliveredAfterTheCancellation() {
+		ask(REQUESTER, (context) -> {
+			this.hub.send("stored-1", "first", LATER);
+			this.hub.send("stored-1", "duplicate", DURABLE.key("k"));
+			assertThat(this.hub.cancelMessage("k").join()).isTrue();
+		});
+		advance(22);
+		assertThat(log("stored-1")).isEmpty();
+	}
+
+	@Test
 	void cancellationIsLostWithTheStateOfItsHandler() {
 		this.hub.send("stored-1", "first", LATER).join();
 		this.tester.killBeforeCommit(REQUESTER);

@@ -8,7 +8,6 @@ package io.processhub.engine.messages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -16,8 +15,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.function.SingletonSupplier;
 
 import io.processhub.HubNotRunningException;
 import io.processhub.MessageSerializationException;
@@ -200,12 +197,7 @@ public final class DurableSender {
 
 	private static boolean cancelWithState(StoredSender process, WorkflowMessageStore messages, String hub,
 			String key) {
-		Supplier<Optional<Long>> delayed = SingletonSupplier.of(() -> messages.findDelayed(hub, key));
-		boolean cancelled = process.cancel(key, delayed);
-		if (delayed.get().isEmpty()) {
-			process.cancel(key, () -> messages.findHandled(hub, key));
-		}
-		return cancelled;
+		return process.cancel(key, () -> messages.findDelayed(hub, key), () -> messages.findHandled(hub, key));
 	}
 
 	private @Nullable MessageTransaction joinTransaction(@Nullable StoredSender process) {
@@ -229,7 +221,8 @@ public final class DurableSender {
 					() -> Thread.currentThread() == thread, () -> Worker.waitForFuture(thread));
 		}
 		if (process != null) {
-			CompletionStage<Boolean> committed = process.include(message);
+			CompletionStage<Boolean> committed = options.isReplacing() ? process.includeReplacement(message)
+					: process.include(message);
 			this.replacements.withdrawAfter(committed, replacement);
 			return follow(message, committed,
 					"may not have been sent: its sender ended before the save of its last state was confirmed",

@@ -134,25 +134,39 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Cancel the delayed message with a key as part of the next commit.
-	 * @param stored looks up the id of the message in the store
-	 * @return whether there is such a message
+	 * Cancel the delayed message with a key, or free the key of a handled message, as
+	 * part of the next commit. The pending duplicates of that message are cancelled too,
+	 * because the store would accept them once the key is free.
+	 * @param delayed looks up the id of the delayed message in the store
+	 * @param handled looks up the id of the handled message in the store
+	 * @return whether there is a delayed message
 	 */
-	public boolean cancel(String key, Supplier<Optional<Long>> stored) {
+	public boolean cancel(String key, Supplier<Optional<Long>> delayed, Supplier<Optional<Long>> handled) {
 		// After this wait, an earlier message of this process is either in the store or
 		// pending, but not in flight
 		Assert.state(this.persistence.awaitWrites(), () -> this.cell.persistenceContext()
 			.describe(this.cell.id(), "the write of its previous state has not completed yet"));
-		Optional<HandledMessage> removal = stored.get()
+		Optional<Long> delayedId = delayed.get();
+		Optional<HandledMessage> removal = delayedId.or(handled)
 			.map((id) -> new HandledMessage(id, null))
 			.filter((change) -> pending().stream().map(PendingMessage::change).noneMatch(change::equals));
-		removal.ifPresent((change) -> include(new PendingMessage(change, true)));
 		List<PendingMessage> unwritten = pending().stream()
 			.filter((message) -> !message.isCancelled() && message.change() instanceof NewMessage sent
-					&& sent.dueAt() != null && key.equals(sent.key()))
+					&& key.equals(sent.key()))
 			.toList();
+		// The key belongs to the last replacement, or else to the first message
+		NewMessage holder = null;
+		for (PendingMessage message : unwritten) {
+			if (message.isReplacement() || (holder == null && removal.isEmpty())) {
+				holder = (NewMessage) message.change();
+			}
+		}
+		if (holder != null && holder.dueAt() == null) {
+			return false;
+		}
+		removal.ifPresent((change) -> include(new PendingMessage(change, true)));
 		unwritten.forEach((message) -> message.setCancelled(true));
-		return removal.isPresent() || !unwritten.isEmpty();
+		return holder != null || (removal.isPresent() && delayedId.isPresent());
 	}
 
 	/**

@@ -49,14 +49,14 @@ class SavepointTests {
 
 	@Test
 	void cancellationIsADifferenceUntilTheRollback() {
-		this.cell.commits().cancel("earlier", Optional::empty);
+		this.cell.commits().cancel("earlier", Optional::empty, Optional::empty);
 		assertThatRollbackRemovesTheDifference();
 		assertThat(this.earlier.isCancelled()).isFalse();
 	}
 
 	@Test
 	void cancellationBeforeTheSavepointSurvivesTheRollback() {
-		this.cell.commits().cancel("earlier", Optional::empty);
+		this.cell.commits().cancel("earlier", Optional::empty, Optional::empty);
 		Savepoint.of(this.cell.persistence, null).restoreRemindersAndMessages();
 		assertThat(this.earlier.isCancelled()).isTrue();
 	}

@@ -71,20 +71,21 @@ class StoreCommitsTests {
 	}
 
 	@Test
-	void cancellationAffectsOnlyTheDelayedMessageWithItsKey() {
+	void cancellationAffectsOnlyTheDelayedMessageWithItsKeyAndItsDuplicates() {
 		PendingMessage delayed = this.cell.send("key");
 		PendingMessage other = this.cell.send("other");
-		PendingMessage immediate = this.cell.commits()
+		PendingMessage duplicate = this.cell.commits()
 			.include(new NewMessage("other", "key", "name", new byte[0], Instant.EPOCH, null));
-		assertThat(this.cell.commits().cancel("key", Optional::empty)).isTrue();
-		assertThat(List.of(delayed, other, immediate)).filteredOn(PendingMessage::isCancelled).containsExactly(delayed);
-		assertThat(this.cell.commits().cancel("key", Optional::empty)).isFalse();
+		assertThat(this.cell.commits().cancel("key", Optional::empty, Optional::empty)).isTrue();
+		assertThat(List.of(delayed, other, duplicate)).filteredOn(PendingMessage::isCancelled)
+			.containsExactly(delayed, duplicate);
+		assertThat(this.cell.commits().cancel("key", Optional::empty, Optional::empty)).isFalse();
 	}
 
 	@Test
 	void storedMessageIsCancelledOnceWithTheNextCommit() {
-		assertThat(this.cell.commits().cancel("key", () -> Optional.of(7L))).isTrue();
-		assertThat(this.cell.commits().cancel("key", () -> Optional.of(7L))).isFalse();
+		assertThat(this.cell.commits().cancel("key", () -> Optional.of(7L), Optional::empty)).isTrue();
+		assertThat(this.cell.commits().cancel("key", () -> Optional.of(7L), Optional::empty)).isFalse();
 		this.cell.settle();
 		assertThat(this.cell.writer.written.get(0).messages()).extracting(PendingMessage::change)
 			.containsExactly(new HandledMessage(7, null));
@@ -95,7 +96,8 @@ class StoreCommitsTests {
 		this.cell.send("key");
 		this.cell.flush();
 		this.cell.ending = true;
-		assertThatIllegalStateException().isThrownBy(() -> this.cell.commits().cancel("key", Optional::empty))
+		assertThatIllegalStateException()
+			.isThrownBy(() -> this.cell.commits().cancel("key", Optional::empty, Optional::empty))
 			.withMessageContaining("has not completed");
 	}
 

@@ -150,10 +150,10 @@ class TransactionalCommitTests {
 	@Test
 	void rollbackUndoesOnlyTheMessagesAndCancellationsOfItsHandler() {
 		PendingMessage cancelled = this.cell.send("cancelled");
-		this.cell.commits().cancel("cancelled", Optional::empty);
+		this.cell.commits().cancel("cancelled", Optional::empty, Optional::empty);
 		PendingMessage kept = this.cell.send("kept");
 		begin(false);
-		this.cell.commits().cancel("kept", Optional::empty);
+		this.cell.commits().cancel("kept", Optional::empty, Optional::empty);
 		PendingMessage undone = this.cell.send(null);
 		rollBack(false);
 		this.cell.settle();
