@@ -90,11 +90,7 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	 * Return whether the key of a message is free, after any replacement.
 	 */
 	private boolean claimKey(String hub, String key, NewMessage message) {
-		Entry holder = entries(hub).values()
-			.stream()
-			.filter((entry) -> key.equals(entry.message.key()))
-			.findFirst()
-			.orElse(null);
+		Entry holder = holder(hub, key);
 		if (holder == null) {
 			return true;
 		}
@@ -113,6 +109,18 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 			}
 		}
 		return replacement != null;
+	}
+
+	private @Nullable Entry holder(String hub, String key) {
+		return entries(hub).values()
+			.stream()
+			.filter((entry) -> key.equals(entry.message.key()))
+			.findFirst()
+			.orElse(null);
+	}
+
+	synchronized KeyPreview preview(String hub, String key) {
+		return new KeyPreview(key, holder(hub, key));
 	}
 
 	@Override
@@ -484,6 +492,47 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 	private NavigableMap<Long, Entry> entries(String hub) {
 		return this.hubs.computeIfAbsent(hub, (key) -> new TreeMap<>());
+	}
+
+	/**
+	 * Tracks which message would hold a key after uncommitted writes, without changing
+	 * the store.
+	 */
+	final class KeyPreview {
+
+		private final String key;
+
+		private @Nullable Entry holder;
+
+		private KeyPreview(String key, @Nullable Entry stored) {
+			this.key = key;
+			if (stored != null) {
+				Entry copy = new Entry(stored.id, stored.message);
+				copy.become(stored.status, stored.dueAt);
+				this.holder = copy;
+			}
+		}
+
+		void apply(MessageChange change) {
+			Entry current = this.holder;
+			if (change instanceof NewMessage sent && this.key.equals(sent.key())
+					&& (current == null || InMemoryMessageStore.this.keyed.replacement(sent) != null)) {
+				this.holder = new Entry(0, sent);
+			}
+			else if (change instanceof HandledMessage handled && current != null && current.id == handled.id()) {
+				current.become(null, handled.keepKeyUntil());
+				this.holder = (handled.keepKeyUntil() != null) ? current : null;
+			}
+		}
+
+		boolean cancel() {
+			MessageStatus status = (this.holder != null) ? this.holder.status : null;
+			if (status == null || status == MessageStatus.DELAYED) {
+				this.holder = null;
+			}
+			return status == MessageStatus.DELAYED;
+		}
+
 	}
 
 	private static final class Entry {

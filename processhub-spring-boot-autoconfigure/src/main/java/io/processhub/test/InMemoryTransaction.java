@@ -14,6 +14,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 import io.processhub.store.CompletedMessage;
+import io.processhub.store.MessageChange;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
@@ -34,6 +35,14 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 	private final InMemoryProcessStore store;
 
 	private @Nullable Runnable save;
+
+	private @Nullable String hub;
+
+	private List<MessageChange> changes = List.of();
+
+	private @Nullable String cancelledKey;
+
+	private @Nullable RuntimeException failure;
 
 	private InMemoryTransaction(InMemoryProcessStore store) {
 		this.store = store;
@@ -56,31 +65,67 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 	@Override
 	public boolean saveWithMessages(String hub, StateCommit commit) {
 		this.save = () -> this.store.messages().save(hub, List.of(commit));
+		this.hub = hub;
+		this.changes = commit.missingFrom(this.store.revision(hub, commit.save().id()));
 		return this.store.accepts(hub, commit.save());
 	}
 
 	@Override
 	public CompletionStage<Boolean> add(String hub, NewMessage message) {
-		return onCommit(() -> this.store.messages().add(hub, List.of(message)));
+		return part(hub, List.of(message), () -> this.store.messages().add(hub, List.of(message))).end();
 	}
 
 	@Override
 	public @Nullable CompletionStage<Boolean> complete(String hub, CompletedMessage message) {
 		InMemoryMessageStore messages = this.store.messageStore();
-		return messages.find(hub, message.message().id()).isPresent()
-				? onCommit(() -> messages.complete(hub, List.of(message))) : null;
+		if (messages.find(hub, message.message().id()).isEmpty()) {
+			return null;
+		}
+		return part(hub, List.of(message.message()), () -> messages.complete(hub, List.of(message))).end();
 	}
 
 	@Override
 	public boolean cancel(String hub, String key) {
-		onCommit(() -> this.store.messageStore().cancel(hub, key));
-		return this.store.messageStore().findDelayed(hub, key).isPresent();
+		InMemoryMessageStore messages = this.store.messageStore();
+		InMemoryMessageStore.KeyPreview preview = messages.preview(hub, key);
+		for (InMemoryTransaction earlier : DeferredWrites.of(this.store).parts()) {
+			if (hub.equals(earlier.hub)) {
+				earlier.changes.forEach(preview::apply);
+				if (key.equals(earlier.cancelledKey)) {
+					preview.cancel();
+				}
+			}
+		}
+		InMemoryTransaction part = part(hub, List.of(), () -> messages.cancel(hub, key));
+		part.cancelledKey = key;
+		part.end();
+		return preview.cancel();
 	}
 
 	CompletionStage<Boolean> onCommit(Runnable change) {
+		return part(null, List.of(), change).end();
+	}
+
+	private InMemoryTransaction part(@Nullable String hub, List<MessageChange> changes, Runnable save) {
 		InMemoryTransaction part = new InMemoryTransaction(this.store);
-		part.save = change;
-		return part.end();
+		part.hub = hub;
+		part.changes = changes;
+		part.save = save;
+		return part;
+	}
+
+	/**
+	 * Write to the store. A failure is reported by the stage of {@link #end()}.
+	 */
+	void apply() {
+		try {
+			if (this.save != null) {
+				this.save.run();
+			}
+		}
+		catch (RuntimeException ex) {
+			this.failure = ex;
+		}
 	}
 
 	@Override
@@ -97,9 +142,10 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 
 	@Override
 	public CompletionStage<Boolean> end() {
-		return TransactionEnd.next().whenComplete((committed, failure) -> {
-			if (Boolean.TRUE.equals(committed) && this.save != null) {
-				this.save.run();
+		DeferredWrites.of(this.store).add(this);
+		return TransactionEnd.next().whenComplete((committed, unknown) -> {
+			if (this.failure != null) {
+				throw this.failure;
 			}
 		});
 	}
