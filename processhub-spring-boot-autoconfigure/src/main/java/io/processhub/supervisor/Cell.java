@@ -230,8 +230,9 @@ final class Cell extends StoppableCell {
 		if (running.isEnded()) {
 			return Work.END;
 		}
-		if (suspendBatch() != null) {
-			return Work.SUSPEND;
+		StopBatch suspension = suspendBatch();
+		if (suspension != null) {
+			return (suspension.retention() == StopBatch.Retention.INSTANCE) ? nextWorkBeforePause() : Work.SUSPEND;
 		}
 		if (persistence.hasUnsavedReminders()) {
 			return Work.SAVE_REMINDERS;
@@ -249,6 +250,18 @@ final class Cell extends StoppableCell {
 		}
 		Bulkhead bulkhead = this.load.bulkhead;
 		return (bulkhead != null && bulkhead.isWaiting(this) && !isStreamTaskNext()) ? Work.NONE : Work.HANDLE;
+	}
+
+	/**
+	 * Determine the next work of an instance that is to pause without a snapshot. The
+	 * next instance reads the reminders from the directory, which rejects the writes of
+	 * this instance once the process is reassigned, so they must be acknowledged first.
+	 */
+	private Work nextWorkBeforePause() {
+		if (persistence().hasUnsavedReminders()) {
+			return Work.SAVE_REMINDERS;
+		}
+		return persistence().isSavingReminders() ? Work.NONE : Work.SUSPEND;
 	}
 
 	/**

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.processhub.FailedReminder;
@@ -32,6 +34,7 @@ import io.processhub.engine.protocol.Protocol;
 import io.processhub.process.When;
 import io.processhub.strategy.RedundancySignal;
 import io.processhub.strategy.ReplicationModel;
+import io.processhub.strategy.migration.HotSwap;
 import io.processhub.strategy.redundancy.Replication;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
@@ -95,6 +98,54 @@ class RemindersTests {
 		this.cluster.leave(second);
 		this.cluster.advance(Duration.ofSeconds(50));
 		assertThat(get(first, id)).isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "NONE, true", "NONE, false", "AUTO, true", "AUTO, false" })
+	void reminderChangedWhileAHotSwapWithoutHandoverWaitsForTheHandlerStaysChanged(Durability durability, boolean set) {
+		this.cluster.durability = durability;
+		this.cluster.migration = hotSwapWithoutHandover();
+		CompletableFuture<Object> busy = new CompletableFuture<>();
+		MessageHandlers handlers = MessageHandlers.forAll((instance, message, context) -> message.equals("change")
+				? busy.thenApply(((Counter) instance)::handle) : ((Counter) instance).handle(message));
+		this.cluster.typeChange = (
+				type) -> new ProcessType(type.name(), type.restart(), null, null, type.factory(), handlers)
+					.withPersistence(type.states());
+		Member first = this.cluster.join("m1");
+		Member second = this.cluster.join("m2");
+		String id = this.cluster.startOn(second);
+		remind(first, id, "once", set ? Duration.ofDays(1) : SOON);
+		first.hub.send(id, "change");
+		this.cluster.run();
+		CompletableFuture<Void> move = first.hub.move(id, first.hub.localNode());
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(move).isNotDone();
+		busy.complete(Map.of("once", set ? SOON : false));
+		this.cluster.await(move);
+		assertThat(this.cluster.directory().get(id).node()).isEqualTo(first.hub.localNode().id());
+		this.cluster.advance(SOON.multipliedBy(2));
+		assertThat(get(first, id)).isEqualTo(set ? 1 : 0);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "NONE", "AUTO" })
+	void reminderWhoseWriteIsDelayedSurvivesAHotSwapWithoutHandover(Durability durability) {
+		this.cluster.durability = durability;
+		this.cluster.migration = hotSwapWithoutHandover();
+		Member first = this.cluster.join("m1");
+		Member second = this.cluster.join("m2");
+		String id = this.cluster.startOn(second);
+		this.cluster.heldUp = true;
+		remind(first, id, "once", SOON);
+		// Only the write of the reminder stays held up
+		this.cluster.heldUp = false;
+		CompletableFuture<Void> move = first.hub.move(id, first.hub.localNode());
+		this.cluster.advance(Duration.ofSeconds(1));
+		this.cluster.release();
+		this.cluster.await(move);
+		assertThat(this.cluster.directory().get(id).node()).isEqualTo(first.hub.localNode().id());
+		this.cluster.advance(SOON.multipliedBy(2));
+		assertThat(get(first, id)).isOne();
 	}
 
 	@Test
@@ -316,6 +367,10 @@ class RemindersTests {
 		String id = this.cluster.startOn(first);
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> remind(first, id, "once", SOON))
 			.withMessageContaining("only processes with one instance have reminders");
+	}
+
+	private static HotSwap hotSwapWithoutHandover() {
+		return new HotSwap(false, Duration.ofSeconds(5), false, Duration.ofSeconds(3), Duration.ofSeconds(10));
 	}
 
 	private void remind(Member caller, String id, String name, Object when) {

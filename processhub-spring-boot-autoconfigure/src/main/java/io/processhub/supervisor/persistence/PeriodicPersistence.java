@@ -94,7 +94,7 @@ final class PeriodicPersistence extends DurablePersistence {
 		}
 		Snapshot snapshot = instance.copyState();
 		if (snapshot != null) {
-			write(snapshot);
+			trackReminderWrite(write(snapshot));
 		}
 		else {
 			// The state cannot be serialized. Keep the previous checkpoint rather than

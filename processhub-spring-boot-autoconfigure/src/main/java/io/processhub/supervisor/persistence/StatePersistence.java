@@ -7,6 +7,7 @@ package io.processhub.supervisor.persistence;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,12 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	 * deduplicate calls. Guarded by the monitor of the cell.
 	 */
 	private @Nullable CallDeduplicationTable merges;
+
+	/**
+	 * The number of unacknowledged writes of {@link #saveReminders}. Guarded by the
+	 * monitor of the cell.
+	 */
+	private int reminderWritesInFlight;
 
 	StatePersistence(CellHandle cell) {
 		this.cell = cell;
@@ -165,6 +172,16 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	 * {@code true}.
 	 */
 	public void saveReminders(InstanceHandle instance) {
+	}
+
+	/**
+	 * Count a write of the reminders as in flight until it completes.
+	 */
+	final void trackReminderWrite(CompletionStage<Void> write) {
+		synchronized (this.cell) {
+			this.reminderWritesInFlight++;
+		}
+		write.whenComplete((done, failure) -> this.cell.update(() -> this.reminderWritesInFlight--));
 	}
 
 	/**
@@ -341,6 +358,13 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 
 	public boolean hasUnsavedReminders() {
 		return false;
+	}
+
+	/**
+	 * Return whether a write of {@link #saveReminders} is in flight.
+	 */
+	public final boolean isSavingReminders() {
+		return this.reminderWritesInFlight > 0;
 	}
 
 	/**

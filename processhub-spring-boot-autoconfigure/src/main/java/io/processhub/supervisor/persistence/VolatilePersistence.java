@@ -57,7 +57,8 @@ final class VolatilePersistence extends StatePersistence {
 			this.remindersChanged = false;
 			snapshot = snapshot(instance.unknownState());
 		}
-		this.cell.stateWriter().write(this.cell.id(), () -> this.cell.assignmentForWrites(false), snapshot);
+		trackReminderWrite(
+				this.cell.stateWriter().write(this.cell.id(), () -> this.cell.assignmentForWrites(false), snapshot));
 	}
 
 }
