@@ -104,10 +104,12 @@ final class ReminderTick implements Tick {
 	}
 
 	/**
-	 * Schedule a retry of the failed reminder. If the handler has set or cancelled this
-	 * reminder itself, that change stands and there is no retry. The retry is still
-	 * scheduled if the handler's changes will be discarded, as after a crash of a
-	 * {@code CLUSTER} or {@code STORE} process.
+	 * Schedule a retry of the failed reminder. If the handler has set this reminder
+	 * again, or has cancelled its next occurrence, that change stands and there is no
+	 * retry. Cancelling a one-time reminder does not prevent the retry, because
+	 * {@link #begin()} has already removed it. The retry is also scheduled if the
+	 * handler's changes will be discarded, as after a crash of a {@code CLUSTER} or
+	 * {@code STORE} process.
 	 */
 	private void scheduleRetry(Throwable failure) {
 		if (!this.cell.persistence().isDiscardingChanges() && this.cell.reminders().get(this.name) != this.next) {
