@@ -27,6 +27,7 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 import io.processhub.annotation.HubTask;
+import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.Durations;
 
 /**
@@ -75,7 +76,7 @@ final class TaskLimits {
 
 	static Function<Object, String> key(String per, Method method) {
 		if (per.isBlank()) {
-			return (task) -> "";
+			return TaskType.NO_KEY;
 		}
 		String[] names = new DefaultParameterNameDiscoverer().getParameterNames(method);
 		List<String> variables = (names != null) ? List.of(names[0], "p0", "a0") : List.of("p0", "a0");

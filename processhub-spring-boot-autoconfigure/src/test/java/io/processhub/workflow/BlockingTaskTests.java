@@ -19,11 +19,15 @@ import java.util.stream.IntStream;
 import com.jayway.jsonpath.JsonPath;
 import com.zaxxer.hikari.HikariDataSource;
 import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -228,14 +232,16 @@ class BlockingTaskTests {
 		assertThat(this.steps.runs("a")).hasSize(30);
 	}
 
-	@Test
-	void hungTransactionalTasksOfOneKeyDoNotBlockAnotherKey() throws Exception {
+	@ParameterizedTest
+	@NullSource
+	@ValueSource(ints = 0)
+	void hungTransactionalTasksOfOneKeyDoNotBlockAnotherKey(@Nullable Integer tenant) throws Exception {
 		start(TransactionSetup.H2_JDBC);
 		this.steps.on("hung", (run) -> {
 			this.begun.release();
 			this.gate.get();
 		});
-		IntStream.range(0, 10).forEach((task) -> this.hub.submit(new Export("hung", 0)));
+		IntStream.range(0, 10).forEach((task) -> this.hub.submit(new Export("hung", tenant)));
 		this.begun.acquire(2);
 		this.steps.on("healthy", (run) -> this.begun.release());
 		IntStream.range(0, 3).forEach((task) -> this.hub.submit(new Export("healthy", 1)));
@@ -280,7 +286,7 @@ class BlockingTaskTests {
 		return this.hub.messages(MessageQuery.of(MessageStatus.FAILED)).join().items();
 	}
 
-	record Export(String name, int tenant) {
+	record Export(String name, @Nullable Integer tenant) {
 	}
 
 	record Report(CompletableFuture<RequestFailure> failure) {

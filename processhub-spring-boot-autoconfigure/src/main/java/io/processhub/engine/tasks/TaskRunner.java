@@ -121,9 +121,8 @@ final class TaskRunner {
 		return Math.max(MAX_THREADS, this.type.concurrency());
 	}
 
-	private static @Nullable String keyOf(@Nullable String queue) {
-		String key = (queue != null) ? TaskType.keyOf(queue) : "";
-		return key.isEmpty() ? null : key;
+	private @Nullable String keyOf(@Nullable String queue) {
+		return (queue != null && this.type.key() != TaskType.NO_KEY) ? TaskType.keyOf(queue) : null;
 	}
 
 	/**

@@ -54,6 +54,11 @@ public record TaskType(String name, Class<?> argumentType, HandlerMethod method,
 	 */
 	public static final String PREFIX = TaskQueueIds.PREFIX;
 
+	/**
+	 * The {@link #key()} of a method without {@code per}.
+	 */
+	public static final Function<Object, String> NO_KEY = (task) -> "";
+
 	private static final Duration IDLE = Duration.ofMinutes(1);
 
 	private static final Duration MIN_EXPECTED_DURATION = Duration.ofMinutes(1);
