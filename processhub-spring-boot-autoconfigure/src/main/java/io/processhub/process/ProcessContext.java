@@ -129,7 +129,8 @@ public interface ProcessContext {
 	 * transaction, the state is saved when that transaction commits. After a rollback,
 	 * the process restarts with the last saved state. If the handler itself is declared
 	 * transactional, this method is not needed: the state is saved in that transaction
-	 * automatically, and a rollback does not crash the process.
+	 * automatically, and a rollback does not crash the process. A read-only transaction
+	 * never includes the state, which is then saved independently of that transaction.
 	 * @return a future that completes when the state would survive the loss of this node;
 	 * fails if state cannot currently be saved, or if it is awaited inside the
 	 * transaction that includes the checkpoint

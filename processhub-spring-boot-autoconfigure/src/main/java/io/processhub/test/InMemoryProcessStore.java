@@ -193,7 +193,13 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 
 	@Override
 	public @Nullable StoreTransaction transaction() {
-		return InMemoryTransaction.open(this);
+		InMemoryTransaction transaction = InMemoryTransaction.open(this);
+		return (transaction != null && !transaction.isReadOnly()) ? transaction : null;
+	}
+
+	@Override
+	public boolean isInTransaction() {
+		return InMemoryTransaction.open(this) != null;
 	}
 
 	@Override

@@ -56,6 +56,10 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 		return (AVAILABLE && TransactionEnd.isOpen()) ? new InMemoryTransaction(store) : null;
 	}
 
+	boolean isReadOnly() {
+		return TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+	}
+
 	@Override
 	public boolean save(String hub, StateSave save) {
 		this.save = () -> this.store.save(hub, List.of(save));

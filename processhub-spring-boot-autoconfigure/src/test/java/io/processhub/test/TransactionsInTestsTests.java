@@ -84,6 +84,14 @@ class TransactionsInTestsTests {
 		assertThat(this.hub.<Long>call("tally", 1L).join()).isEqualTo(6);
 	}
 
+	@Test
+	void checkpointInAReadOnlyTransactionIsSavedOnItsOwn() {
+		this.hub.start(ProcessSpec.of("counted", "tally")).join().orThrow();
+		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> this.hub.call("counted", 5).join())
+			.withMessageContaining("Declined after the checkpoint");
+		assertThat(this.hub.<Long>call("counted", 1L).join()).isEqualTo(6);
+	}
+
 	@Transactional
 	@HubProcess(value = "tally", durable = Durability.STORE)
 	static class Tally implements HandoverAware<Long> {
@@ -95,6 +103,14 @@ class TransactionsInTestsTests {
 			this.sum += amount;
 			Assert.state(this.sum >= 0, "The sum is negative");
 			return this.sum;
+		}
+
+		@OnMessage
+		@Transactional(readOnly = true)
+		public void addAndDecline(Integer amount, ProcessContext context) {
+			this.sum += amount;
+			context.checkpoint().join();
+			throw new IllegalStateException("Declined after the checkpoint");
 		}
 
 		@Override

@@ -460,6 +460,30 @@ class TransactionalHandlerTests {
 			assertEntries("first", "second", "kept");
 		}
 
+		@Test
+		void checkpointInAReadOnlyTransactionIsSavedOnItsOwn() throws Objection {
+			open("method");
+			CompletableFuture<Row> saved = new CompletableFuture<>();
+			this.script.on("second", (handler) -> {
+				handler.context().checkpoint().join();
+				saved.complete(this.bank.row(this.id));
+			});
+			this.account.inspect("second");
+			assertThat(saved.join().entries()).containsExactly("first", "second");
+			assertEntries("first", "second");
+		}
+
+		@Test
+		void rollbackOfAReadOnlyTransactionKeepsItsCheckpoint() throws Objection {
+			open("method");
+			this.script.on("kept", (handler) -> {
+				handler.context().checkpoint();
+				rollBack(handler, Rollback.EXCEPTION);
+			});
+			assertThatException().isThrownBy(() -> this.account.inspect("kept")).withMessage("Declined");
+			assertEntries("first", "kept");
+		}
+
 		@ParameterizedTest
 		@ValueSource(booleans = { false, true })
 		void transactionWithinTheHandlerHasTheStateOnlyAfterACheckpoint(boolean checkpoint) throws Objection {

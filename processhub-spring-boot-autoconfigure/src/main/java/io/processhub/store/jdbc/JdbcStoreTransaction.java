@@ -64,11 +64,12 @@ final class JdbcStoreTransaction implements StoreTransaction {
 	/**
 	 * Find the current transaction. Its connection may be bound to the given data source,
 	 * to another proxy of the same target, or to the target itself.
-	 * @return the transaction, or {@code null} if there is none
+	 * @return the transaction, or {@code null} if there is none or it is read-only
 	 */
 	static @Nullable JdbcStoreTransaction on(DataSource database, StateRows states, MessageRows messages,
 			TransactionMarkers markers, JoinedWrites joined) {
-		DataSource bound = TransactionEnd.isOpen() ? bound(database) : null;
+		boolean writable = TransactionEnd.isOpen() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+		DataSource bound = writable ? bound(database) : null;
 		return (bound != null) ? new JdbcStoreTransaction(bound, states, messages, markers, joined) : null;
 	}
 
