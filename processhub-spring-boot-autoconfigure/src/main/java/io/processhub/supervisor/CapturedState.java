@@ -18,11 +18,15 @@ import io.processhub.state.Snapshot;
  * @param oversized the snapshot of a state that is too large for the directory and is
  * sent directly to the next node, or {@code null}. If it is present, {@code state} is
  * only the fallback in case that transfer fails
+ * @param reminderCheckpoint the checkpoint that saves reminder changes which the
+ * directory has not acknowledged yet, or {@code null} if there are none. It must be
+ * written if {@code state} is not handed over
  */
-public record CapturedState(long epoch, byte @Nullable [] state, @Nullable Snapshot oversized) {
+public record CapturedState(long epoch, byte @Nullable [] state, @Nullable Snapshot oversized,
+		@Nullable Snapshot reminderCheckpoint) {
 
 	public CapturedState(long epoch, byte @Nullable [] state) {
-		this(epoch, state, null);
+		this(epoch, state, null, null);
 	}
 
 }

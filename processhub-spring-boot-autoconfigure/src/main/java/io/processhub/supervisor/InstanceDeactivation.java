@@ -217,7 +217,8 @@ final class InstanceDeactivation {
 	}
 
 	private CapturedState captured(Snapshot snapshot, @Nullable Snapshot oversized) {
-		return new CapturedState(this.cell.epoch(), SnapshotFormat.write(snapshot), oversized);
+		return new CapturedState(this.cell.epoch(), SnapshotFormat.write(snapshot), oversized,
+				this.persistence.reminderCheckpoint(snapshot, this.instance));
 	}
 
 	private void suspended(StopBatch batch, CapturedState state, boolean released) {

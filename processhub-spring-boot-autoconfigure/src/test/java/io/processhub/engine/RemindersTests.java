@@ -148,6 +148,44 @@ class RemindersTests {
 		assertThat(get(first, id)).isOne();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "NONE, true", "NONE, false", "AUTO, true", "AUTO, false" })
+	void reminderChangedWhileAColdMoveWithoutHandoverWaitsForTheHandlerStaysChanged(Durability durability,
+			boolean set) {
+		// The steps of an urgent hot swap
+		this.cluster.migration = (move) -> move.stopHere()
+			.thenCompose((stopped) -> move.transfer(false))
+			.thenCompose((transferred) -> move.startThere())
+			.thenCompose((started) -> move.forward());
+		assertThatLastChangeOfReminderMoves(durability, set, false);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "NONE, true", "NONE, false", "AUTO, true", "AUTO, false" })
+	void reminderChangedByAHandlerThatThrowsDuringAHotSwapWithoutHandoverStaysChanged(Durability durability,
+			boolean set) {
+		this.cluster.migration = hotSwapWithoutHandover();
+		assertThatLastChangeOfReminderMoves(durability, set, true);
+	}
+
+	@Test
+	void processResumesIfAHotSwapWithoutHandoverWaitsTooLongForTheWriteOfAReminder() {
+		this.cluster.migration = new HotSwap(false, Duration.ofSeconds(5), false, Duration.ofSeconds(1),
+				Duration.ofSeconds(2));
+		Member first = this.cluster.join("m1");
+		Member second = this.cluster.join("m2");
+		String id = this.cluster.startOn(second);
+		this.cluster.heldUp = true;
+		remind(first, id, "once", SOON);
+		// Only the write of the reminder stays held up
+		this.cluster.heldUp = false;
+		CompletableFuture<Void> move = first.hub.move(id, first.hub.localNode());
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(move).isNotDone();
+		assertThat(get(first, id)).isZero();
+		assertThat(this.cluster.directory().get(id).node()).isEqualTo(second.hub.localNode().id());
+	}
+
 	@Test
 	void stateThatIsNotDurableDoesNotComeBackWithReminders() {
 		Member first = this.cluster.join("m1");
@@ -367,6 +405,37 @@ class RemindersTests {
 		String id = this.cluster.startOn(first);
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> remind(first, id, "once", SOON))
 			.withMessageContaining("only processes with one instance have reminders");
+	}
+
+	private void assertThatLastChangeOfReminderMoves(Durability durability, boolean set, boolean crash) {
+		this.cluster.durability = durability;
+		CompletableFuture<Object> busy = new CompletableFuture<>();
+		MessageHandlers handlers = MessageHandlers.forAll((instance, message, context) -> {
+			Counter counter = (Counter) instance;
+			return message.equals("change")
+					? busy.thenApply(counter::handle).thenApply((count) -> counter.handle(crash ? "crash" : "get"))
+					: counter.handle(message);
+		});
+		this.cluster.typeChange = (
+				type) -> new ProcessType(type.name(), type.restart(), null, null, type.factory(), handlers)
+					.withPersistence(type.states());
+		Member first = this.cluster.join("m1");
+		Member second = this.cluster.join("m2");
+		String id = this.cluster.startOn(second);
+		this.cluster.<Object>await(first.hub.call(id, "add"));
+		remind(first, id, "once", set ? Duration.ofDays(1) : SOON);
+		first.hub.send(id, "change");
+		this.cluster.run();
+		CompletableFuture<Void> move = first.hub.move(id, first.hub.localNode());
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(move).isNotDone();
+		busy.complete(Map.of("once", set ? SOON : false));
+		this.cluster.await(move);
+		assertThat(this.cluster.directory().get(id).node()).isEqualTo(first.hub.localNode().id());
+		long count = get(first, id);
+		assertThat(count).as("only durable state is kept").isEqualTo((durability == Durability.AUTO) ? 1 : 0);
+		this.cluster.advance(SOON.multipliedBy(2));
+		assertThat(get(first, id) - count).isEqualTo(set ? 1 : 0);
 	}
 
 	private static HotSwap hotSwapWithoutHandover() {

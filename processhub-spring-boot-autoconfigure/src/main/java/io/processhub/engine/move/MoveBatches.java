@@ -44,6 +44,7 @@ import io.processhub.observation.ObservationOutcome;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
 import io.processhub.strategy.MigrationStrategy;
 import io.processhub.supervisor.BatchListener;
 import io.processhub.supervisor.CapturedState;
@@ -400,8 +401,15 @@ public final class MoveBatches {
 					// from it
 					assignments.add(new SlotOperation.ClearHandover(recordId(id), process.epoch()));
 				}
-				assignments.add(assignment(id, process.epoch(),
-						withState ? MoveBatches.this.copies.handover(id, process.state()) : null));
+				byte[] state = withState ? MoveBatches.this.copies.handover(id, process.state()) : null;
+				Snapshot checkpoint = process.reminderCheckpoint();
+				if (state == null && checkpoint != null) {
+					// The new instance reads its reminders from the checkpoint, which the
+					// old instance cannot write once the process is reassigned
+					assignments.add(new SlotOperation.Checkpoint(recordId(id), process.epoch(),
+							MoveBatches.this.context.now(), SnapshotFormat.write(checkpoint)));
+				}
+				assignments.add(assignment(id, process.epoch(), state));
 			});
 			return MoveBatches.this.synchronizer.commit(assignments, this::transferred)
 				.thenAccept(this::resumeRejected);

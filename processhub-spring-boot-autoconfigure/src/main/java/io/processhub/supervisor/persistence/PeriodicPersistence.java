@@ -7,6 +7,8 @@ package io.processhub.supervisor.persistence;
 
 import java.util.concurrent.CompletionStage;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.annotation.Durability;
 import io.processhub.state.Snapshot;
 
@@ -101,6 +103,12 @@ final class PeriodicPersistence extends DurablePersistence {
 			// write one without the state, and retry with the next periodic checkpoint
 			onStateChanged();
 		}
+	}
+
+	@Override
+	public @Nullable Snapshot reminderCheckpoint(Snapshot captured, @Nullable InstanceHandle instance) {
+		// Keep the previous checkpoint if the state has not been captured
+		return (captured != Snapshot.EMPTY && hasUnacknowledgedReminders()) ? captured : null;
 	}
 
 	private CompletionStage<Void> write(Snapshot snapshot) {

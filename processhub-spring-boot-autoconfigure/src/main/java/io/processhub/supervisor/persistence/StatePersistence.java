@@ -263,6 +263,24 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
+	 * Return the snapshot that {@link #saveReminders} would write for a process that is
+	 * being suspended.
+	 * @param captured the final snapshot, or {@link Snapshot#EMPTY} if none was taken
+	 * @param instance the instance, or {@code null} if the process waits for a restart
+	 * @return the snapshot, or {@code null} if all changes of the reminders have been
+	 * acknowledged, or if they cannot be written
+	 */
+	public @Nullable Snapshot reminderCheckpoint(Snapshot captured, @Nullable InstanceHandle instance) {
+		return null;
+	}
+
+	final boolean hasUnacknowledgedReminders() {
+		synchronized (this.cell) {
+			return hasUnsavedReminders() || isSavingReminders();
+		}
+	}
+
+	/**
 	 * Return whether the process can fall back to a periodic checkpoint in the directory
 	 * if the state of its instance is lost. Thread-safe.
 	 */

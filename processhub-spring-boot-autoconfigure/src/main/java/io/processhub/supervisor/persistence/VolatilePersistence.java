@@ -7,7 +7,10 @@ package io.processhub.supervisor.persistence;
 
 import java.util.concurrent.CompletableFuture;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.annotation.Durability;
+import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 
 /**
@@ -19,6 +22,11 @@ import io.processhub.state.Snapshot;
 final class VolatilePersistence extends StatePersistence {
 
 	private boolean remindersChanged;
+
+	/**
+	 * The unknown state of the last instance that has crashed or ended.
+	 */
+	private volatile @Nullable EncodedState lastUnknownState;
 
 	VolatilePersistence(CellHandle cell) {
 		super(cell);
@@ -59,6 +67,18 @@ final class VolatilePersistence extends StatePersistence {
 		}
 		trackReminderWrite(
 				this.cell.stateWriter().write(this.cell.id(), () -> this.cell.assignmentForWrites(false), snapshot));
+	}
+
+	@Override
+	public @Nullable Snapshot captureForRestart(InstanceHandle instance) {
+		this.lastUnknownState = instance.unknownState();
+		return super.captureForRestart(instance);
+	}
+
+	@Override
+	public @Nullable Snapshot reminderCheckpoint(Snapshot captured, @Nullable InstanceHandle instance) {
+		return hasUnacknowledgedReminders()
+				? snapshot((instance != null) ? instance.unknownState() : this.lastUnknownState) : null;
 	}
 
 }
