@@ -194,6 +194,58 @@ class LockedRowsTests {
 		assertThat(this.handled).contains("final").doesNotContain("draft");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "unrelated", "key", "earlier" })
+	void messageDoesNotOvertakeAnUnjoinedCancellationOfItsKey(String lockedKey) {
+		join();
+		SendOptions delayed = SendOptions.durable().key("key").after(Duration.ofSeconds(10));
+		this.locks.lockKey(lockedKey);
+		send("room-1", "earlier", "earlier");
+		this.member.hub.send("room-1", "first draft", delayed);
+		CompletableFuture<Boolean> first = this.member.hub.cancelMessage("key");
+		this.member.hub.send("room-1", "second draft", delayed);
+		CompletableFuture<Boolean> second = this.member.hub.cancelMessage("key");
+		CompletableFuture<Void> sent = this.member.hub.send("room-2", "final", delayed);
+		this.cluster.advance(SECOND);
+		unlock();
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(sent).isCompleted();
+		assertThat(this.handled).containsExactly("earlier", "final");
+		assertThat(first).isCompletedWithValue(true);
+		assertThat(second).isCompletedWithValue(true);
+	}
+
+	@Test
+	void lockedCancellationDelaysOnlyTheMessageWithItsKey() {
+		join();
+		this.cluster.await(this.member.hub.send("room-0", "old", SendOptions.durable().key("key").after(IDLE)));
+		this.locks.lockKey("key");
+		CompletableFuture<Boolean> cancelled = this.member.hub.cancelMessage("key");
+		CompletableFuture<Void> sent = send("room-0", "new", "key");
+		send("room-1", "other process", "other");
+		CompletableFuture<Boolean> unrelated = this.member.hub.cancelMessage("unrelated");
+		this.cluster.advance(SECOND);
+		assertThat(this.handled).containsExactly("other process");
+		assertThat(unrelated).isCompletedWithValue(false);
+		assertThat(cancelled).isNotDone();
+		assertThat(sent).isNotDone();
+		unlock();
+		assertThat(cancelled).isCompletedWithValue(true);
+		assertThat(this.handled).containsExactly("other process", "new");
+	}
+
+	@Test
+	void failedCancellationDoesNotHoldBackTheMessageWithItsKey() {
+		join();
+		this.locks.lockKey("key");
+		CompletableFuture<Boolean> cancelled = this.member.hub.cancelMessage("key");
+		send("room-0", "new", "key");
+		this.cluster.advance(BEYOND_DEADLINES);
+		assertThat(cancelled).isCompletedExceptionally();
+		unlock();
+		assertThat(this.handled).containsExactly("new");
+	}
+
 	@Test
 	void onlyTheMessageWhoseHandlerSentALockedKeyStaysInTheStore() {
 		joinWithoutStoredState();

@@ -181,18 +181,23 @@ public final class DurableSender {
 		String sender = callers.currentProcess();
 		HeldWrite held = callers.holdIfAtomic(() -> this.writer.cancel(key, sender));
 		if (held == null) {
-			return afterEarlierWrites(key, () -> messages.cancel(hub, key));
+			CompletionStage<Boolean> cancelled = afterEarlierWrites(key, () -> messages.cancel(hub, key));
+			this.writer.orderAfter(key, cancelled);
+			return toFuture(cancelled);
 		}
 		Boolean delayed = held.delayedByKey().put(key, false);
 		// Wait for the lookup, which the held writes could otherwise overtake
 		return CompletableFuture.completedFuture((delayed != null) ? delayed
-				: afterEarlierWrites(key, () -> messages.findDelayed(hub, key).isPresent()).join());
+				: toFuture(afterEarlierWrites(key, () -> messages.findDelayed(hub, key).isPresent())).join());
 	}
 
-	private CompletableFuture<Boolean> afterEarlierWrites(String key, BooleanSupplier request) {
-		return new CallFuture<Boolean>(this.calls)
-			.follow(this.writer.flush((locked) -> key.equals(locked.message.key()))
-				.thenCompose((flushed) -> this.table.queryForCaller((store, hub) -> request.getAsBoolean())));
+	private CompletionStage<Boolean> afterEarlierWrites(String key, BooleanSupplier request) {
+		return this.writer.flush((locked) -> key.equals(locked.message.key()))
+			.thenCompose((flushed) -> this.table.queryForCaller((store, hub) -> request.getAsBoolean()));
+	}
+
+	private CompletableFuture<Boolean> toFuture(CompletionStage<Boolean> result) {
+		return new CallFuture<Boolean>(this.calls).follow(result);
 	}
 
 	private static boolean cancelWithState(StoredSender process, WorkflowMessageStore messages, String hub,

@@ -50,7 +50,8 @@ import io.processhub.time.Backoff;
  * <p>
  * A message whose idempotency key is locked by another transaction is set aside, and is
  * committed alone once that transaction has ended. Messages and cancellations with the
- * same key keep their order.
+ * same key keep their order. A message is also set aside while an earlier cancellation of
+ * its key is {@linkplain #orderAfter in flight}.
  */
 public final class MessageWriter {
 
@@ -92,6 +93,11 @@ public final class MessageWriter {
 	 * The last message that has been set aside for each key.
 	 */
 	private final Map<String, QueuedMessage> lastLocked = new ConcurrentHashMap<>();
+
+	/**
+	 * The end of the cancellations of each key that are in flight outside this writer.
+	 */
+	private final Map<String, CompletableFuture<?>> cancellations = new ConcurrentHashMap<>();
 
 	private final AtomicLong sent = new AtomicLong();
 
@@ -141,21 +147,36 @@ public final class MessageWriter {
 	 * the outcome is unknown
 	 */
 	CompletionStage<Boolean> add(NewMessage message, boolean replacing, @Nullable String sender) {
-		QueuedMessage pending = new QueuedMessage(message, replacing ? Kind.REPLACEMENT : Kind.ADDITION, sender,
-				this.sent.getAndIncrement(), this.context.now());
-		return enqueue(pending);
+		return enqueue(message, replacing ? Kind.REPLACEMENT : Kind.ADDITION, sender);
 	}
 
 	/**
 	 * Queue the cancellation of a delayed message, in order with the messages.
 	 */
 	CompletionStage<Boolean> cancel(String key, @Nullable String sender) {
-		return enqueue(new QueuedMessage(new NewMessage("", key, "", new byte[0], this.table.now(), null),
-				Kind.CANCELLATION, sender, this.sent.getAndIncrement(), this.context.now()));
+		return enqueue(new NewMessage("", key, "", new byte[0], this.table.now(), null), Kind.CANCELLATION, sender);
 	}
 
-	private CompletionStage<Boolean> enqueue(QueuedMessage pending) {
+	/**
+	 * Commit later messages with a key only after a cancellation has succeeded or failed.
+	 * The cancellation is committed outside the queue, where it cannot delay other keys.
+	 */
+	void orderAfter(String key, CompletionStage<?> cancellation) {
+		CompletableFuture<?> ended = cancellation.handle((found, failure) -> true).toCompletableFuture();
+		CompletableFuture<?> all = this.cancellations.compute(key,
+				(same, earlier) -> (earlier != null) ? CompletableFuture.allOf(earlier, ended) : ended);
+		all.thenRun(() -> this.cancellations.remove(key, all));
+	}
+
+	private CompletionStage<Boolean> enqueue(NewMessage message, Kind kind, @Nullable String sender) {
+		String key = message.key();
+		QueuedMessage pending;
 		synchronized (this) {
+			// Take the number last and under the lock, so that a cancellation never
+			// flushes a message that waits for it
+			CompletableFuture<?> earlier = (key != null) ? this.cancellations.get(key) : null;
+			pending = new QueuedMessage(message, kind, sender, this.sent.getAndIncrement(), this.context.now(),
+					earlier);
 			this.waiting.add(pending);
 			this.waitingBytes += pending.size();
 		}
@@ -218,7 +239,8 @@ public final class MessageWriter {
 			return CompletableFuture.completedStage(null);
 		}
 		List<QueuedMessage> behind = batch.stream()
-			.filter((pending) -> pending.message.key() != null && this.lastLocked.containsKey(pending.message.key()))
+			.filter((pending) -> pending.waitsForCancellation()
+					|| (pending.message.key() != null && this.lastLocked.containsKey(pending.message.key())))
 			.toList();
 		if (!behind.isEmpty()) {
 			behind.forEach((pending) -> setAside(pending, new IllegalStateException("Its key is locked")));
@@ -285,8 +307,9 @@ public final class MessageWriter {
 				held.add(next.message.processId());
 				heldKeys.add(key);
 			}
-			else if (next.kind == Kind.CANCELLATION) {
-				// A cancellation is a commit of its own
+			else if (next.kind == Kind.CANCELLATION || next.waitsForCancellation()) {
+				// A cancellation is a commit of its own. A message that waits for one
+				// must not be set aside before the earlier messages with its key.
 				return batch.isEmpty() ? List.of(next) : batch;
 			}
 			else {
@@ -361,6 +384,9 @@ public final class MessageWriter {
 	}
 
 	private CompletionStage<Boolean> writeLocked(QueuedMessage pending) {
+		if (pending.waitsForCancellation()) {
+			return Objects.requireNonNull(pending.cancellations).thenCompose((ended) -> writeLocked(pending));
+		}
 		return this.table.changeWhenUnlocked((store, hub) -> {
 			if (!pending.committed.isDone()) {
 				apply(store, hub, List.of(pending));

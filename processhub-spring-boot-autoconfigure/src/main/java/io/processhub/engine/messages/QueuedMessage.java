@@ -44,18 +44,30 @@ public final class QueuedMessage {
 	final long since;
 
 	/**
+	 * Completes when the earlier cancellations of the key that are committed outside the
+	 * writer have ended, or is {@code null} if there were none.
+	 */
+	final @Nullable CompletableFuture<?> cancellations;
+
+	/**
 	 * Whether the message was part of a commit whose outcome is unknown.
 	 */
 	volatile boolean uncertain;
 
 	private volatile @Nullable UncertainCommitException lastCommit;
 
-	QueuedMessage(NewMessage message, Kind kind, @Nullable String sender, long number, long since) {
+	QueuedMessage(NewMessage message, Kind kind, @Nullable String sender, long number, long since,
+			@Nullable CompletableFuture<?> cancellations) {
 		this.message = message;
 		this.kind = kind;
 		this.sender = sender;
 		this.number = number;
 		this.since = since;
+		this.cancellations = cancellations;
+	}
+
+	boolean waitsForCancellation() {
+		return this.cancellations != null && !this.cancellations.isDone();
 	}
 
 	/**
