@@ -235,6 +235,48 @@ class LockedRowsTests {
 	}
 
 	@Test
+	void lockedCancellationDelaysLaterMessagesToTheRecipientOnlyBriefly() {
+		join();
+		this.locks.lockKey("key");
+		CompletableFuture<Boolean> cancelled = this.member.hub.cancelMessage("key");
+		send("room-0", "new", "key");
+		send("room-0", "later", "other");
+		this.cluster.advance(SECOND.multipliedBy(3));
+		assertThat(this.handled).containsExactly("later");
+		this.cluster.advance(BEYOND_DEADLINES);
+		assertThat(cancelled).isCompletedExceptionally();
+		send("room-0", "last", "last");
+		this.cluster.advance(SECOND);
+		assertThat(this.handled).containsExactly("later", "last");
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 5_100, 10_250, 20_700 })
+	void messageBehindACancellationKeepsItsPlaceAfterAnOutage(int outageMillis) {
+		join();
+		this.locks.setOutage(true);
+		this.member.hub.cancelMessage("key");
+		send("room-0", "new", "key");
+		send("room-0", "later", "other");
+		this.cluster.advance(Duration.ofMillis(outageMillis));
+		this.locks.setOutage(false);
+		this.cluster.advance(SECOND.multipliedBy(5));
+		assertThat(this.handled).containsExactly("new", "later");
+	}
+
+	@Test
+	void messageBehindACancellationTimesOutDuringAnOutage() {
+		join();
+		this.locks.lockKey("key");
+		this.member.hub.cancelMessage("key");
+		CompletableFuture<Void> sent = send("room-0", "new", "key");
+		this.cluster.advance(SECOND);
+		this.locks.setOutage(true);
+		this.cluster.advance(BEYOND_DEADLINES);
+		assertThat(sent).isCompletedExceptionally();
+	}
+
+	@Test
 	void failedCancellationDoesNotHoldBackTheMessageWithItsKey() {
 		join();
 		this.locks.lockKey("key");

@@ -36,6 +36,15 @@ public final class RowLocks {
 
 	private int conflicts;
 
+	private boolean outage;
+
+	/**
+	 * Set whether additions and cancellations of messages fail as in an outage.
+	 */
+	public void setOutage(boolean outage) {
+		this.outage = outage;
+	}
+
 	public void lockProcess(String id) {
 		this.held.add("process " + id);
 	}
@@ -77,6 +86,9 @@ public final class RowLocks {
 	private <T> T guard(Class<T> type, Object target) {
 		return type
 			.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] { type }, (proxy, method, arguments) -> {
+				if (this.outage && Set.of("add", "cancel").contains(method.getName())) {
+					throw new IllegalStateException("The store is away");
+				}
 				if (!this.held.isEmpty()) {
 					switch (method.getName()) {
 						case "take", "save", "remove", "sleep", "updateSpecs", "removeAsleep", "removeIf",

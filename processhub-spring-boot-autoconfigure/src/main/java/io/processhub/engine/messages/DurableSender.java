@@ -30,6 +30,7 @@ import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
 import io.processhub.propagation.Propagation;
+import io.processhub.store.EntryLockedException;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
 import io.processhub.store.WorkflowMessageStore;
@@ -181,7 +182,7 @@ public final class DurableSender {
 		String sender = callers.currentProcess();
 		HeldWrite held = callers.holdIfAtomic(() -> this.writer.cancel(key, sender));
 		if (held == null) {
-			CompletionStage<Boolean> cancelled = afterEarlierWrites(key, () -> messages.cancel(hub, key));
+			CompletionStage<Boolean> cancelled = afterEarlierWrites(key, () -> cancelAlone(messages, hub, key));
 			this.writer.orderAfter(key, cancelled);
 			return toFuture(cancelled);
 		}
@@ -189,6 +190,16 @@ public final class DurableSender {
 		// Wait for the lookup, which the held writes could otherwise overtake
 		return CompletableFuture.completedFuture((delayed != null) ? delayed
 				: toFuture(afterEarlierWrites(key, () -> messages.findDelayed(hub, key).isPresent())).join());
+	}
+
+	private boolean cancelAlone(WorkflowMessageStore messages, String hub, String key) {
+		try {
+			return messages.cancel(hub, key);
+		}
+		catch (EntryLockedException ex) {
+			this.writer.onCancellationLocked(key);
+			throw ex;
+		}
 	}
 
 	private CompletionStage<Boolean> afterEarlierWrites(String key, BooleanSupplier request) {

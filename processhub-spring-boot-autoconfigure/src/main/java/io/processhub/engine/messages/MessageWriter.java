@@ -20,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
@@ -99,6 +98,11 @@ public final class MessageWriter {
 	 */
 	private final Map<String, CompletableFuture<?>> cancellations = new ConcurrentHashMap<>();
 
+	/**
+	 * The keys among {@link #cancellations} whose cancellation has met a lock.
+	 */
+	private final Set<String> lockedCancellations = ConcurrentHashMap.newKeySet();
+
 	private final AtomicLong sent = new AtomicLong();
 
 	private final CoalescingTask writeTask;
@@ -165,7 +169,21 @@ public final class MessageWriter {
 		CompletableFuture<?> ended = cancellation.handle((found, failure) -> true).toCompletableFuture();
 		CompletableFuture<?> all = this.cancellations.compute(key,
 				(same, earlier) -> (earlier != null) ? CompletableFuture.allOf(earlier, ended) : ended);
-		all.thenRun(() -> this.cancellations.remove(key, all));
+		all.thenRun(() -> {
+			if (this.cancellations.remove(key, all)) {
+				this.lockedCancellations.remove(key);
+			}
+		});
+	}
+
+	/**
+	 * Let later messages overtake those that wait for the cancellation of a key, because
+	 * another transaction has locked that key.
+	 */
+	void onCancellationLocked(String key) {
+		if (this.lockedCancellations.add(key)) {
+			this.writeTask.trigger();
+		}
 	}
 
 	private CompletionStage<Boolean> enqueue(NewMessage message, Kind kind, @Nullable String sender) {
@@ -291,11 +309,7 @@ public final class MessageWriter {
 	}
 
 	private synchronized List<QueuedMessage> nextBatch() {
-		long now = this.context.now();
-		Set<String> held = this.locked.stream()
-			.filter((pending) -> now - pending.since < OVERTAKING_DELAY.toNanos())
-			.map((pending) -> pending.message.processId())
-			.collect(Collectors.toCollection(HashSet::new));
+		Set<String> held = heldRecipients();
 		Set<@Nullable String> heldKeys = new HashSet<>();
 		List<QueuedMessage> batch = new ArrayList<>();
 		long bytes = 0;
@@ -318,6 +332,26 @@ public final class MessageWriter {
 			}
 		}
 		return batch;
+	}
+
+	/**
+	 * Return the recipients whose waiting messages must not overtake a message that has
+	 * been set aside. A message behind a cancellation keeps its place until that message,
+	 * the cancellation or an earlier message with its key meets a lock.
+	 */
+	private Set<String> heldRecipients() {
+		long now = this.context.now();
+		Set<@Nullable String> lockedKeys = new HashSet<>(this.lockedCancellations);
+		Set<String> held = new HashSet<>();
+		for (QueuedMessage pending : this.locked) {
+			if (pending.metLock || pending.cancellations == null) {
+				lockedKeys.add(pending.message.key());
+			}
+			if (!lockedKeys.contains(pending.message.key()) || now - pending.since < OVERTAKING_DELAY.toNanos()) {
+				held.add(pending.message.processId());
+			}
+		}
+		return held;
 	}
 
 	private synchronized void resize(int size) {
@@ -389,13 +423,29 @@ public final class MessageWriter {
 		}
 		return this.table.changeWhenUnlocked((store, hub) -> {
 			if (!pending.committed.isDone()) {
-				apply(store, hub, List.of(pending));
+				applyAlone(store, hub, pending);
 			}
 		}).exceptionallyCompose((failure) -> {
 			Throwable cause = FailureCode.unwrap(failure);
-			return (cause instanceof StoreRefusedException || pending.isUnsafeToRetry())
+			// A message that only had to wait for a cancellation times out like any other
+			boolean expired = pending.cancellations != null
+					&& this.context.now() - pending.since > RETRY_TIMEOUT.toNanos();
+			return (cause instanceof StoreRefusedException || pending.isUnsafeToRetry() || expired)
 					? CompletableFuture.failedStage(cause) : this.table.retry(cause, () -> writeLocked(pending));
 		});
+	}
+
+	private void applyAlone(MessageStore store, String hub, QueuedMessage pending) {
+		try {
+			apply(store, hub, List.of(pending));
+		}
+		catch (EntryLockedException ex) {
+			if (!pending.metLock) {
+				pending.metLock = true;
+				this.writeTask.trigger();
+			}
+			throw ex;
+		}
 	}
 
 	/**

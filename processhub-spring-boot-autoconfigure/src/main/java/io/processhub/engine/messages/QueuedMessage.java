@@ -50,6 +50,11 @@ public final class QueuedMessage {
 	final @Nullable CompletableFuture<?> cancellations;
 
 	/**
+	 * Whether a write of this message has found its key locked.
+	 */
+	volatile boolean metLock;
+
+	/**
 	 * Whether the message was part of a commit whose outcome is unknown.
 	 */
 	volatile boolean uncertain;
