@@ -103,28 +103,8 @@ class RemindersTests {
 	@ParameterizedTest
 	@CsvSource({ "NONE, true", "NONE, false", "AUTO, true", "AUTO, false" })
 	void reminderChangedWhileAHotSwapWithoutHandoverWaitsForTheHandlerStaysChanged(Durability durability, boolean set) {
-		this.cluster.durability = durability;
 		this.cluster.migration = hotSwapWithoutHandover();
-		CompletableFuture<Object> busy = new CompletableFuture<>();
-		MessageHandlers handlers = MessageHandlers.forAll((instance, message, context) -> message.equals("change")
-				? busy.thenApply(((Counter) instance)::handle) : ((Counter) instance).handle(message));
-		this.cluster.typeChange = (
-				type) -> new ProcessType(type.name(), type.restart(), null, null, type.factory(), handlers)
-					.withPersistence(type.states());
-		Member first = this.cluster.join("m1");
-		Member second = this.cluster.join("m2");
-		String id = this.cluster.startOn(second);
-		remind(first, id, "once", set ? Duration.ofDays(1) : SOON);
-		first.hub.send(id, "change");
-		this.cluster.run();
-		CompletableFuture<Void> move = first.hub.move(id, first.hub.localNode());
-		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(move).isNotDone();
-		busy.complete(Map.of("once", set ? SOON : false));
-		this.cluster.await(move);
-		assertThat(this.cluster.directory().get(id).node()).isEqualTo(first.hub.localNode().id());
-		this.cluster.advance(SOON.multipliedBy(2));
-		assertThat(get(first, id)).isEqualTo(set ? 1 : 0);
+		assertThatLastChangeOfReminderMoves(durability, set, false);
 	}
 
 	@ParameterizedTest
