@@ -42,6 +42,12 @@ class ExplicitCheckpointTests {
 	}
 
 	@Test
+	void checkpointAsksTheInstanceForItsPendingChangesAndJournalEntries() {
+		this.cell.checkpoint("a");
+		assertThat(this.cell.instance.callbacks).containsExactly("before", "journal entries", "after a");
+	}
+
+	@Test
 	void acknowledgedCheckpointIsNotWrittenAgain() {
 		this.cell.handle(TestOutput.call(0), () -> {
 			this.cell.checkpoint("a");

@@ -152,6 +152,20 @@ class ProjectedStateTests {
 		assertThat(this.cell.instance.value).isEqualTo("initial");
 	}
 
+	@Test
+	void lockThatIsReportedAfterTheRollbackHasRevertedTheStateFailsTheCall() {
+		this.transactions = (task) -> {
+			this.transactions = this::inTransaction;
+			TestWriter.Transaction transaction = this.cell.writer.begin();
+			task.run();
+			transaction.complete(false);
+			throw new EntryLockedException("Locked", null);
+		};
+		TestOutput call = change(1, "a");
+		assertThat(call.error).isInstanceOf(EntryLockedException.class);
+		assertThat(this.committed).isEmpty();
+	}
+
 	private TestOutput change(long callId, String value) {
 		return handle(callId, () -> this.cell.instance.value = value);
 	}

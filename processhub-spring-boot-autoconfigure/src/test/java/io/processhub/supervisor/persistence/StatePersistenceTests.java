@@ -111,6 +111,42 @@ class StatePersistenceTests {
 	}
 
 	@ParameterizedTest
+	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	void instanceIsToldOfACheckpointOnceItsWriteHasBegun(Durability durability) {
+		TestCell cell = new TestCell(durability);
+		assertThat(cell.checkpoint("a")).isNotDone();
+		assertThat(cell.instance.callbacks).endsWith("after a");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "NONE, ''", "AUTO, a" })
+	void suspendedProcessHandsOverChangedRemindersUntilAllTheirWritesAreAcknowledged(Durability durability,
+			String state) {
+		TestCell cell = new TestCell(durability);
+		Snapshot captured = Snapshot.of(TestInstance.encode("a"), REMINDERS);
+		Snapshot expected = Snapshot.of(state.isEmpty() ? null : TestInstance.encode(state), REMINDERS);
+		assertThat(cell.persistence.reminderCheckpoint(captured, cell.instance)).isNull();
+		cell.remind("r", TestCell.reminder(1));
+		Snapshot unsaved = cell.persistence.reminderCheckpoint(captured, cell.instance);
+		assertThat(unsaved).usingRecursiveComparison().isEqualTo(expected);
+		cell.persistence.saveReminders(cell.instance);
+		cell.persistence.saveReminders(cell.instance);
+		cell.writer.acknowledge();
+		assertThat(cell.persistence.isSavingReminders()).isTrue();
+		assertThat(cell.persistence.reminderCheckpoint(captured, null)).usingRecursiveComparison().isEqualTo(expected);
+		cell.writer.acknowledge();
+		assertThat(cell.persistence.isSavingReminders()).isFalse();
+		assertThat(cell.persistence.reminderCheckpoint(captured, cell.instance)).isNull();
+	}
+
+	@Test
+	void changedRemindersDoNotOverwriteThePeriodicCheckpointIfNoStateWasCaptured() {
+		TestCell cell = new TestCell(Durability.AUTO);
+		cell.remind("r", TestCell.reminder(1));
+		assertThat(cell.persistence.reminderCheckpoint(Snapshot.EMPTY, cell.instance)).isNull();
+	}
+
+	@ParameterizedTest
 	@EnumSource
 	void onlyAStoredProcessRefusesAHandedOverState(Durability durability) {
 		JsonStateSerializer json = new JsonStateSerializer(new JacksonStoreCodec(), String.class, Object.class);

@@ -83,6 +83,22 @@ class StoreCommitsTests {
 	}
 
 	@Test
+	void messageWithoutADelayIsNotCancelled() {
+		PendingMessage immediate = this.cell.commits()
+			.include(new NewMessage("other", "key", "name", new byte[0], Instant.EPOCH, null));
+		assertThat(this.cell.commits().cancel("key", Optional::empty, Optional::empty)).isFalse();
+		assertThat(immediate.isCancelled()).isFalse();
+	}
+
+	@Test
+	void optionalChangeIsDroppedIfNothingElseNeedsAWrite() {
+		PendingMessage optional = this.cell.commits().include(PendingMessage.optional(new HandledMessage(7, null)));
+		this.cell.settle();
+		assertThat(this.cell.writer.written).isEmpty();
+		assertThat(optional.committed()).isCompletedWithValue(false);
+	}
+
+	@Test
 	void storedMessageIsCancelledOnceWithTheNextCommit() {
 		assertThat(this.cell.commits().cancel("key", () -> Optional.of(7L), Optional::empty)).isTrue();
 		assertThat(this.cell.commits().cancel("key", () -> Optional.of(7L), Optional::empty)).isFalse();

@@ -6,6 +6,8 @@
 package io.processhub.supervisor.persistence;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,15 @@ final class TestInstance implements InstanceHandle {
 	static final String UNREADABLE = "unreadable";
 	static final String UNSERIALIZABLE = "unserializable";
 
+	/**
+	 * The callbacks around snapshots, in the order of their invocation.
+	 */
+	final List<String> callbacks = new ArrayList<>();
+
 	String value;
+
+	Runnable onBeforeCheckpoint = () -> {
+	};
 
 	boolean runnable;
 
@@ -60,6 +70,22 @@ final class TestInstance implements InstanceHandle {
 	@Override
 	public @Nullable Snapshot copyState() {
 		return captureActualState();
+	}
+
+	@Override
+	public void beforeCheckpoint() {
+		this.callbacks.add("before");
+		this.onBeforeCheckpoint.run();
+	}
+
+	@Override
+	public void includeJournalEntries(boolean last) {
+		this.callbacks.add(last ? "last journal entries" : "journal entries");
+	}
+
+	@Override
+	public void afterCheckpoint(Snapshot snapshot) {
+		this.callbacks.add("after " + decode(snapshot.state()));
 	}
 
 	@Override

@@ -123,6 +123,26 @@ class TransactionalCommitTests {
 	}
 
 	@Test
+	void journalEntriesAreIncludedOnlyInTheLastWriteOfAHandler() {
+		this.cell.send(null);
+		begin(false);
+		this.cell.commits().beforeSendInHandlerTransaction();
+		assertThat(this.cell.instance.callbacks).containsExactly("before");
+		this.cell.commits().writeInHandlerTransaction();
+		assertThat(this.cell.instance.callbacks).containsExactly("before", "before", "last journal entries");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void instanceIsToldOfACheckpointInATransactionOnlyIfTheTransactionCommits(boolean committed) {
+		this.transaction = this.cell.writer.begin();
+		this.cell.checkpoint("a");
+		assertThat(this.cell.instance.callbacks).doesNotContain("after a");
+		this.transaction.complete(committed);
+		assertThat(this.cell.instance.callbacks.contains("after a")).isEqualTo(committed);
+	}
+
+	@Test
 	void crashedInstanceCannotCommit() {
 		begin(false);
 		this.cell.crash();
@@ -145,6 +165,23 @@ class TransactionalCommitTests {
 		this.cell.stopped = true;
 		commit();
 		assertThat(message.committed()).isCompletedWithValue(true);
+	}
+
+	@Test
+	void stoppedProcessWritesNoSnapshotIfNothingDependsOnIt() {
+		begin(false);
+		this.cell.stopped = true;
+		commit();
+		assertThat(this.transaction.written).isEmpty();
+	}
+
+	@Test
+	void stoppedProcessStillWritesItsSnapshotIfTheInstanceAddsAChangeBeforeTheCommit() {
+		begin(false);
+		this.cell.stopped = true;
+		this.cell.instance.onBeforeCheckpoint = () -> this.cell.send("key");
+		commit();
+		assertThat(this.transaction.written).hasSize(1);
 	}
 
 	@Test
