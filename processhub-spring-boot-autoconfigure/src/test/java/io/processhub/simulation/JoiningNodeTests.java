@@ -8,6 +8,7 @@ package io.processhub.simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,8 +22,8 @@ import io.processhub.annotation.Durability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests a node that already accepts processes, but still waits for the replies to its
- * announcement. The code of those processes may use the template.
+ * Tests a hub in which a node has not finished its start. Such a node may already accept
+ * processes, whose code may use the template.
  */
 @Tag("integration")
 @Tag("simulation")
@@ -61,6 +62,27 @@ class JoiningNodeTests {
 		assertThat(drained).isCompleted();
 		assertThat(joining.isUp()).isTrue();
 		assertThat(first.hub().takesProcesses(joining.hub().localNode())).isFalse();
+	}
+
+	@Test
+	void storedProcessesRunAfterAFullRestartWhileAnotherNodeWaitsForItsAdmission() {
+		SimulatedWorld world = new SimulatedWorld(1);
+		SimulatedCluster cluster = new SimulatedCluster(world, new StoreQuorumPlan(Durability.STORE, 2));
+		SimulatedMember crashed = cluster.join("n1");
+		world.run(Duration.ofSeconds(3));
+		List<String> ids = IntStream.range(0, 30).mapToObj((i) -> "p" + i).toList();
+		crashed.hub()
+			.start(ids.stream().map((id) -> ProcessSpec.of(id, SimulationPlan.TYPE)).toList(), StartOptions.defaults());
+		world.run(Duration.ofSeconds(3));
+		cluster.crash(crashed);
+		world.run(Duration.ofSeconds(20));
+		SimulatedMember first = cluster.join("n2");
+		assertThat(world.runUntil(() -> cluster.memberList().hasOnly(first.side()), Duration.ofSeconds(10))).isTrue();
+		SimulatedMember waiting = cluster.join("n3");
+		cluster.memberList().disconnect(List.of(first, waiting));
+		world.run(Duration.ofSeconds(5));
+		assertThat(waiting.isUp()).isFalse();
+		assertThat(cluster.ledger().running()).containsOnlyKeys(ids);
 	}
 
 }

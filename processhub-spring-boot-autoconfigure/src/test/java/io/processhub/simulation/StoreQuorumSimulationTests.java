@@ -78,6 +78,12 @@ class StoreQuorumSimulationTests {
 		assertThat(SimulationRun.of(plan.course(1798821893), plan).failure()).isNull();
 	}
 
+	@Test
+	void callSucceedsAfterAFullRestartIfTheListFailsBeforeTheSecondNodeIsAdmitted() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.STORE, 2);
+		assertThat(SimulationRun.of(plan.course(1799061940), plan).failure()).isNull();
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "1798821468", "1798821606" })
 	void invariantsHoldIfAMemberCrashesDuringAnOutageOfTheList(long seed) {

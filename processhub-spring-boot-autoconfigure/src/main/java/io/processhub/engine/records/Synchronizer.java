@@ -22,6 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -320,23 +322,26 @@ public final class Synchronizer {
 
 	/**
 	 * Return the directory slots for which this node publishes digests and looks for
-	 * orphaned processes. Each slot has exactly one responsible node. If every member of
-	 * the cluster runs the hub, this is the owner of the slot. Otherwise, the slots are
-	 * divided evenly among the nodes.
+	 * orphaned processes. If every member of the cluster runs the hub, the owner of a
+	 * slot is responsible for it. Otherwise, the slots are divided evenly among the
+	 * nodes. A joining node may not do this work yet, so the other nodes then also divide
+	 * all slots among themselves.
 	 */
 	public List<Integer> responsibleSlots(Cluster cluster) {
 		List<HubNode> nodes = cluster.view().nodes();
-		if (nodes.size() == this.membership.members().size()) {
-			return this.directory.ownedSlots();
-		}
-		int rank = nodes.indexOf(cluster.view().local());
-		List<Integer> slots = new ArrayList<>();
-		for (int slot = 0; slot < Slots.COUNT; slot++) {
-			if (slot % Math.max(1, nodes.size()) == rank) {
-				slots.add(slot);
-			}
-		}
-		return slots;
+		List<Integer> own = (nodes.size() == this.membership.members().size()) ? this.directory.ownedSlots()
+				: shareAmong(nodes);
+		List<HubNode> joined = nodes.stream().filter((node) -> !this.nodes.isJoining(node.id())).toList();
+		return (joined.size() == nodes.size()) ? own
+				: Stream.concat(own.stream(), shareAmong(joined).stream()).distinct().toList();
+	}
+
+	private List<Integer> shareAmong(List<HubNode> nodes) {
+		int rank = nodes.indexOf(this.context.node());
+		return IntStream.range(0, Slots.COUNT)
+			.filter((slot) -> slot % Math.max(1, nodes.size()) == rank)
+			.boxed()
+			.toList();
 	}
 
 	/**

@@ -247,6 +247,14 @@ public final class Nodes {
 	}
 
 	/**
+	 * Return whether a node is still starting, or has yet to accept processes for the
+	 * first time.
+	 */
+	public synchronized boolean isJoining(String nodeId) {
+		return this.known.getOrDefault(this.cluster.member(nodeId), this.self).status() == Status.JOINING;
+	}
+
+	/**
 	 * Return the oldest node that declares each static process, by process id.
 	 */
 	public synchronized Map<String, HubNode> staticProcesses() {
