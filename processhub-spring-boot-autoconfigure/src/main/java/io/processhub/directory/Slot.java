@@ -214,7 +214,8 @@ public final class Slot {
 		if (current != null && current.token() == claim.token() && current.node().equals(claim.node())) {
 			return done(current);
 		}
-		if (current != null && current.state() != ProcessState.FAILED) {
+		if ((current != null && current.state() != ProcessState.FAILED)
+				|| this.tombstones.isSuperseded(claim.id(), claim.token())) {
 			return refused(current);
 		}
 		if (current != null && current.incarnation() != claim.token()) {

@@ -5,6 +5,7 @@
 
 package io.processhub.directory;
 
+import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,8 @@ public sealed interface SlotOperation {
 
 	/**
 	 * Create the record of a new process. Succeeds if the id has no record, or if the
-	 * existing record belongs to a permanently failed process.
+	 * existing record belongs to a permanently failed process. Fails if the request was
+	 * {@linkplain MarkRemoved#superseded superseded} by a process that has been stopped.
 	 *
 	 * @param spec the spec of the process
 	 * @param node the node that the process is assigned to
@@ -246,6 +248,19 @@ public sealed interface SlotOperation {
 	 * @param incarnation the removed incarnation
 	 */
 	record MarkRemoved(String id, long incarnation) implements SlotOperation {
+
+		/**
+		 * Return the markers for a start request that has found the process of another
+		 * request. Once that process has been stopped, the slot accepts no process of the
+		 * marked request. The markers are ordinary tombstones for unused incarnations,
+		 * because a member with protocol version 9 may own the slot.
+		 * @param token the token of the start request
+		 * @param found the record of the process that the request has found
+		 */
+		public static List<SlotOperation> superseded(long token, ProcessRecord found) {
+			return List.of(new MarkRemoved(found.id(), token ^ SlotTombstones.SUPERSEDED),
+					new MarkRemoved(found.id(), found.incarnation() ^ SlotTombstones.SUPERSEDING));
+		}
 
 		@Override
 		public void writeTo(WireWriter writer) {

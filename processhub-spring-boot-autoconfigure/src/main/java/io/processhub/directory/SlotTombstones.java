@@ -31,6 +31,17 @@ final class SlotTombstones {
 	 */
 	static final int CAPACITY = 512;
 
+	/**
+	 * The bit mask that turns the token of a superseded start into its marker.
+	 */
+	static final long SUPERSEDED = 0x6A09E667F3BCC908L;
+
+	/**
+	 * The bit mask that turns an incarnation into the marker that it has superseded a
+	 * start.
+	 */
+	static final long SUPERSEDING = 0x3C6EF372FE94F82BL;
+
 	// No process id has one of these prefixes, because ids do not begin with a blank
 
 	private static final String REPLACED = " replaced ";
@@ -56,22 +67,34 @@ final class SlotTombstones {
 	}
 
 	/**
-	 * Extend the stop of a process to the incarnations that it has replaced, if any.
+	 * Extend the stop of a process to the incarnations that it has replaced or
+	 * superseded, if any.
 	 */
 	void addPredecessorsOf(ProcessRecord stopped) {
-		if (contains(SUCCESSOR + stopped.process(), stopped.incarnation())) {
+		if (contains(SUCCESSOR + stopped.process(), stopped.incarnation())
+				|| contains(stopped.process(), stopped.incarnation() ^ SUPERSEDING)) {
 			add(SUCCESSOR_STOPPED + stopped.process(), 0);
 		}
 	}
 
 	/**
-	 * Return whether a record is obsolete because its incarnation has been replaced. A
-	 * record from before the failure stays valid until the successor is stopped, because
-	 * its instance may still run on the other side of a network partition.
+	 * Return whether a record is obsolete because its incarnation has been replaced or
+	 * superseded. A record from before the failure stays valid until the successor is
+	 * stopped, because its instance may still run on the other side of a network
+	 * partition.
 	 */
 	boolean isReplaced(ProcessRecord record) {
-		return contains(REPLACED + record.process(), record.incarnation())
+		boolean replaced = contains(REPLACED + record.process(), record.incarnation())
 				&& (record.state() == ProcessState.FAILED || contains(SUCCESSOR_STOPPED + record.process(), 0));
+		return replaced || isSuperseded(record.process(), record.incarnation());
+	}
+
+	/**
+	 * Return whether a start request has found the process of another request, and that
+	 * process has been stopped since.
+	 */
+	boolean isSuperseded(String id, long token) {
+		return contains(id, token ^ SUPERSEDED) && contains(SUCCESSOR_STOPPED + id, 0);
 	}
 
 	private void add(Tombstone removal) {

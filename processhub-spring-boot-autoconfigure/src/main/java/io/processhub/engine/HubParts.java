@@ -487,7 +487,7 @@ final class HubParts {
 				startErrors, this.stored,
 				new DemandCheck(this.context, this.registry, this.directory, this::findDemanded, this::readMessages));
 		this.starter = new Starter(this.context, this.nodes, this.requests, this.events, this.loads, readiness,
-				localStart, startErrors);
+				localStart, startErrors, this.directory);
 		SpecReader specs = new SpecReader(this.context, this.nodes, payloads, strategies.distribution(), this.lookup,
 				this.hooks);
 		this.staticProcesses = new StaticProcessCheck(this.context, this.registry, specs, payloads);

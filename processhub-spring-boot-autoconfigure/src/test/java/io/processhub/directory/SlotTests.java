@@ -106,6 +106,54 @@ class SlotTests {
 	}
 
 	@Test
+	void processOfASupersededStartDoesNotReturnAfterTheStop() {
+		Slot isolated = supersedeStartOnAnotherSide();
+		change(new SlotOperation.Remove("a", 0));
+		this.slot.merge(isolated);
+		assertThat(find("a")).isNull();
+		isolated.merge(this.slot);
+		assertThat(find(isolated, "a")).isNull();
+	}
+
+	@Test
+	void processOfASupersededStartDoesNotReplaceOneThatWasStartedAfterTheStop() {
+		Slot isolated = supersedeStartOnAnotherSide();
+		change(new SlotOperation.Remove("a", 0));
+		change(claim("a", "n2", 33));
+		isolated.merge(this.slot);
+		assertThat(find(isolated, "a")).hasFieldOrPropertyWithValue("incarnation", 33L);
+	}
+
+	@Test
+	void processOfASupersededStartIsKeptIfTheOtherStartFails() {
+		Slot isolated = supersedeStartOnAnotherSide();
+		change(new SlotOperation.Abandon("a", read("a").epoch()));
+		this.slot.merge(isolated);
+		assertThat(read("a").incarnation()).isEqualTo(11);
+	}
+
+	@Test
+	void lateClaimOfASupersededStartIsRefusedAfterTheStop() {
+		supersedeStartOnAnotherSide();
+		change(new SlotOperation.Remove("a", 0));
+		assertThat(change(claim("a", "n1", 11)).done()).isFalse();
+		assertThat(change(claim("a", "n1", 33)).done()).isTrue();
+	}
+
+	/**
+	 * Let request 11 create a process in an isolated copy of the slot, and find the
+	 * process of request 22 in this slot.
+	 * @return the isolated copy
+	 */
+	private Slot supersedeStartOnAnotherSide() {
+		Slot isolated = copy(this.slot);
+		isolated.execute(new SlotCommand.Change(0, List.of(claim("a", "n1", 11))));
+		change(claim("a", "n2", 22));
+		SlotOperation.MarkRemoved.superseded(11, read("a")).forEach(this::change);
+		return isolated;
+	}
+
+	@Test
 	void predecessorThatStillRunsIsKeptUnlessTheProcessWasStopped() {
 		change(claim("a", "n1", 11));
 		Slot isolated = copy(this.slot);

@@ -27,6 +27,7 @@ import org.springframework.util.ReflectionUtils;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
+import io.processhub.directory.Slots;
 import io.processhub.engine.messages.LostRunsException;
 import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
@@ -183,6 +184,13 @@ class SimulatedStore extends InMemoryProcessStore {
 			}
 			return true;
 		});
+	}
+
+	/**
+	 * Return the ids of the processes whose rows are marked as running.
+	 */
+	List<String> runningIds() {
+		return processes(HUB, 0, Slots.COUNT - 1).stream().map(StoredProcess::id).toList();
 	}
 
 	/**

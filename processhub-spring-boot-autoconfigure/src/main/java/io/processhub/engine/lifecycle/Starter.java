@@ -27,6 +27,7 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
+import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
@@ -69,8 +70,10 @@ public final class Starter {
 
 	private final StartErrors startErrors;
 
+	private final SupersededStarts superseded;
+
 	public Starter(HubContext context, Nodes nodes, Requests requests, HookEvents events, Loads loads,
-			NodeReadiness readiness, LocalStart localStart, StartErrors startErrors) {
+			NodeReadiness readiness, LocalStart localStart, StartErrors startErrors, DirectoryClient directory) {
 		this.context = context;
 		this.nodes = nodes;
 		this.requests = requests;
@@ -79,6 +82,7 @@ public final class Starter {
 		this.readiness = readiness;
 		this.localStart = localStart;
 		this.startErrors = startErrors;
+		this.superseded = new SupersededStarts(context, nodes, directory);
 	}
 
 	/**
@@ -87,6 +91,10 @@ public final class Starter {
 	 * @return the outcomes by process id
 	 */
 	CompletionStage<Map<String, StartOutcome>> start(ProcessStartRequest startRequest, long deadline) {
+		return this.superseded.markAfter(startRequest.token(), distribute(startRequest, deadline), deadline);
+	}
+
+	private CompletionStage<Map<String, StartOutcome>> distribute(ProcessStartRequest startRequest, long deadline) {
 		Map<HubNode, List<StoredSpec>> byTarget = new LinkedHashMap<>();
 		Map<String, StartOutcome> outcomes = new HashMap<>(startRequest.specs().size() * 2);
 		Cluster cluster = this.loads.batch();
@@ -162,7 +170,7 @@ public final class Starter {
 		if (startRequest.hops() > 0 || unavailable.isEmpty()) {
 			return CompletableFuture.completedStage(outcomes);
 		}
-		return retry(startRequest.withSpecs(unavailable), deadline, why).thenApply((part) -> {
+		return retryInDoubt(startRequest.withSpecs(unavailable), deadline, why).thenApply((part) -> {
 			putAll(outcomes, part);
 			return outcomes;
 		});
@@ -190,8 +198,17 @@ public final class Starter {
 			.thenApply(StartOutcome::readAll)
 			.handle((outcomes, failure) -> (failure == null)
 					? CompletableFuture.<Map<String, StartOutcome>>completedStage(outcomes)
-					: retry(startRequest, deadline, FailureCode.unwrap(failure).getMessage()))
+					: retryInDoubt(startRequest, deadline, FailureCode.unwrap(failure).getMessage()))
 			.thenCompose((stage) -> stage);
+	}
+
+	/**
+	 * Retry a start that may have taken effect, or may still do so.
+	 */
+	private CompletionStage<Map<String, StartOutcome>> retryInDoubt(ProcessStartRequest startRequest, long deadline,
+			@Nullable String why) {
+		this.superseded.attemptFailed(startRequest);
+		return retry(startRequest, deadline, why);
 	}
 
 	private CompletionStage<Map<String, StartOutcome>> retry(ProcessStartRequest startRequest, long deadline,
@@ -212,7 +229,7 @@ public final class Starter {
 	private CompletionStage<Map<String, StartOutcome>> startWhenCertain(ProcessStartRequest startRequest,
 			long deadline) {
 		return this.readiness.whenViewCurrent(TimeLimit.remaining(this.context, deadline))
-			.handle((certain, failure) -> (failure == null) ? start(startRequest, deadline)
+			.handle((certain, failure) -> (failure == null) ? distribute(startRequest, deadline)
 					: CompletableFuture.completedStage(this.startErrors.fail(startRequest.specs(), Reason.TIMEOUT,
 							String.valueOf(FailureCode.unwrap(failure).getMessage()))))
 			.thenCompose((stage) -> stage);
@@ -231,7 +248,8 @@ public final class Starter {
 			.stream()
 			.anyMatch((spec) -> cluster.target(spec) != null
 					&& !this.loads.isStillValidTarget(cluster, spec, cluster.view().local()));
-		return misplaced ? start(startRequest.forwarded(), deadline) : this.localStart.start(startRequest, deadline);
+		return misplaced ? distribute(startRequest.forwarded(), deadline)
+				: this.localStart.start(startRequest, deadline);
 	}
 
 	private static Supplier<List<String>> ids(List<StoredSpec> specs) {

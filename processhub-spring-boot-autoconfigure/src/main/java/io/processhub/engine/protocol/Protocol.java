@@ -89,6 +89,12 @@ public final class Protocol {
 	 */
 	public static final int IDEMPOTENT_MERGES = 10;
 
+	/**
+	 * The first protocol version in which a slot and its backups refuse the process of a
+	 * superseded start.
+	 */
+	public static final int SUPERSEDED_STARTS = 10;
+
 	private Protocol() {
 	}
 
