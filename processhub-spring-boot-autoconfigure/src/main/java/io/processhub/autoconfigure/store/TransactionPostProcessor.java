@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.util.ClassUtils;
 
 import io.processhub.annotation.HubProcess;
@@ -83,6 +85,20 @@ final class TransactionPostProcessor implements SmartInstantiationAwareBeanPostP
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.hubs = this.beanFactory.getBeanProvider(ManagedProcessHubs.class).getIfAvailable();
+		this.beanFactory.getBeansOfType(TransactionInterceptor.class, false, false)
+			.values()
+			.forEach(this::addListenersToManagerOf);
+	}
+
+	/**
+	 * Add the listeners to the manager of a {@code TransactionManagementConfigurer},
+	 * which does not have to be a bean.
+	 */
+	private void addListenersToManagerOf(TransactionInterceptor interceptor) {
+		if (interceptor.getTransactionManager() instanceof ConfigurableTransactionManager manager
+				&& !AopUtils.isAopProxy(manager)) {
+			addListeners(manager);
+		}
 	}
 
 	private void addListeners(ConfigurableTransactionManager manager) {
