@@ -25,6 +25,8 @@ public class MemberListRow {
 
 	private long heartbeat;
 
+	private boolean readOnly;
+
 	public MemberListRow(LongSupplier millis) {
 		this.millis = millis;
 	}
@@ -49,6 +51,13 @@ public class MemberListRow {
 		this.members = members;
 		this.heartbeat = this.millis.getAsLong();
 		return true;
+	}
+
+	/**
+	 * Let all further writes of the nodes fail.
+	 */
+	public void makeReadOnly() {
+		this.readOnly = true;
 	}
 
 	public List<String> memberIds() {
@@ -79,12 +88,18 @@ public class MemberListRow {
 
 			@Override
 			public CompletionStage<Boolean> heartbeat(String hub, long version) {
-				return send(false, () -> MemberListRow.this.heartbeat(version));
+				return write(false, () -> MemberListRow.this.heartbeat(version));
 			}
 
 			@Override
 			public CompletionStage<Boolean> replace(String hub, long expected, long version, String members) {
-				return send(true, () -> MemberListRow.this.replace(expected, version, members));
+				return write(true, () -> MemberListRow.this.replace(expected, version, members));
+			}
+
+			private CompletionStage<Boolean> write(boolean replacing, Supplier<Boolean> statement) {
+				return MemberListRow.this.readOnly
+						? CompletableFuture.failedStage(new IllegalStateException("The database is read-only"))
+						: send(replacing, statement);
 			}
 
 			private <T> CompletionStage<T> send(boolean replacing, Supplier<T> statement) {

@@ -85,4 +85,47 @@ class JoiningNodeTests {
 		assertThat(cluster.ledger().running()).containsOnlyKeys(ids);
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void memberWithoutTheDatabaseLosesItsQuorumIfAPartitionHidesAnAdmission(Durability durability) {
+		SimulatedWorld world = new SimulatedWorld(1);
+		SimulatedCluster cluster = new SimulatedCluster(world, new StoreQuorumPlan(durability, 2));
+		SimulatedMember first = cluster.join("n1");
+		world.run(Duration.ofSeconds(3));
+		cluster.memberList().disconnect(List.of(first));
+		cluster.join("n2");
+		assertThat(world.runUntil(() -> cluster.memberList().memberIds().size() == 2, Duration.ofSeconds(10))).isTrue();
+		cluster.split(List.of(first), Duration.ofSeconds(30));
+		world.run(Duration.ofSeconds(9));
+		assertThat(first.hub().isPartitioned()).isTrue();
+	}
+
+	@Test
+	void memberKeepsItsQuorumIfANodeJoinsAndCrashesDuringAnOutageOfTheDatabase() {
+		SimulatedWorld world = new SimulatedWorld(1);
+		SimulatedCluster cluster = new SimulatedCluster(world, new StoreQuorumPlan(Durability.STORE, 2));
+		SimulatedMember first = cluster.join("n1");
+		world.run(Duration.ofSeconds(3));
+		SimulatedMember joining = cluster.join("n2");
+		cluster.memberList().disconnect(List.of(first, joining));
+		world.run(Duration.ofSeconds(3));
+		cluster.crash(joining);
+		world.run(Duration.ofSeconds(9));
+		assertThat(first.hub().isPartitioned()).isFalse();
+	}
+
+	@Test
+	void memberKeepsItsQuorumIfANodeJoinsAndCrashesWhileTheDatabaseIsReadOnly() {
+		SimulatedWorld world = new SimulatedWorld(1);
+		SimulatedCluster cluster = new SimulatedCluster(world, new StoreQuorumPlan(Durability.STORE, 2));
+		SimulatedMember first = cluster.join("n1");
+		world.run(Duration.ofSeconds(3));
+		cluster.memberList().makeReadOnly();
+		SimulatedMember joining = cluster.join("n2");
+		world.run(Duration.ofSeconds(3));
+		cluster.crash(joining);
+		world.run(Duration.ofSeconds(9));
+		assertThat(first.hub().isPartitioned()).isFalse();
+	}
+
 }

@@ -84,6 +84,12 @@ class StoreQuorumSimulationTests {
 		assertThat(SimulationRun.of(plan.course(1799061940), plan).failure()).isNull();
 	}
 
+	@Test
+	void memberStopsInAPartitionIfTheReplyToAnAdmissionWasLost() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 2);
+		assertThat(SimulationRun.of(plan.course(1799069153), plan).failure()).isNull();
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "1798821468", "1798821606" })
 	void invariantsHoldIfAMemberCrashesDuringAnOutageOfTheList(long seed) {

@@ -54,6 +54,8 @@ public final class MemberListQuorum {
 
 	private final Set<String> left = new HashSet<>();
 
+	private final Set<String> candidates = new HashSet<>();
+
 	/**
 	 * The last known member id of each listed or reachable node, by node id.
 	 */
@@ -132,7 +134,7 @@ public final class MemberListQuorum {
 
 	synchronized MemberListView view() {
 		return new MemberListView(this.local, this.list, Set.copyOf(this.left), this.reachable, this.synchronizedAt,
-				isRefused(), isConfirmed(), this.adopting, this.shuttingDown);
+				isRefused(), isConfirmed(), this.adopting, this.shuttingDown, Set.copyOf(this.candidates));
 	}
 
 	/**
@@ -164,7 +166,7 @@ public final class MemberListQuorum {
 		if (view.refused()) {
 			return cluster.withQuorum(false, false);
 		}
-		if (view.hasAllMembers() && view.confirmed()) {
+		if (view.hasAllMembers() && view.missingCandidates() == 0 && view.confirmed()) {
 			this.hadQuorum = true;
 			this.incompleteSince = null;
 			return cluster.withQuorum(true, false);
@@ -186,7 +188,8 @@ public final class MemberListQuorum {
 		boolean withoutStore = (this.lastStoreReply != null)
 				? this.incompleteSince - this.lastStoreReply > GRACE_PERIOD.toNanos() : this.storeFailure != null;
 		boolean isolated = this.reachable.size() == 1 && view.confirmed() && withoutStore;
-		return !isolated && 2 * view.missing().size() <= view.required().size()
+		long missing = view.missing().size() + view.missingCandidates();
+		return !isolated && 2 * missing <= view.required().size() + view.candidates().size()
 				&& now - this.incompleteSince < GRACE_PERIOD.toNanos();
 	}
 
@@ -208,15 +211,35 @@ public final class MemberListQuorum {
 	 * list, because its departure is only known together with the last list that it knew.
 	 */
 	synchronized void learn(MemberListView other) {
+		setList((other.list().version() > this.list.version()) ? other.list() : this.list);
+		propose(other.list().version(), other.candidates());
 		this.left.addAll(other.left());
-		learn((other.list().version() > this.list.version()) ? other.list() : this.list);
+		learn(this.list);
 	}
 
-	synchronized void learn(MemberList stored) {
+	/**
+	 * Record that a node is about to admit others. This node may not learn the outcome of
+	 * that write, so its quorum includes the candidates until it knows a newer list.
+	 * @param version the version of the list that the write replaces
+	 */
+	synchronized void propose(long version, Set<String> candidates) {
+		if (version == this.list.version()) {
+			this.candidates.addAll(candidates);
+		}
+	}
+
+	private void setList(MemberList stored) {
 		detectMerge();
+		if (stored.version() > this.list.version()) {
+			this.candidates.clear();
+		}
 		if (stored.version() >= this.list.version()) {
 			this.list = stored;
 		}
+	}
+
+	synchronized void learn(MemberList stored) {
+		setList(stored);
 		Long since = this.list.members().get(this.local);
 		if (since != null) {
 			this.secondsUnlisted = 0;
@@ -224,6 +247,7 @@ public final class MemberListQuorum {
 		}
 		Set<String> relevant = new HashSet<>(this.reachable);
 		relevant.add(this.local.id());
+		relevant.addAll(this.candidates);
 		this.list.members().keySet().forEach((member) -> relevant.add(member.id()));
 		this.list.inSync().forEach((node) -> relevant.add(node.id()));
 		this.left.retainAll(relevant);

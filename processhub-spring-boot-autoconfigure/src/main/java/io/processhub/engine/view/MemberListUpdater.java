@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +81,12 @@ public final class MemberListUpdater {
 	private volatile @Nullable Long firstReply;
 
 	private volatile @Nullable MemberListView lastView;
+
+	/**
+	 * Whether the database has executed the last heartbeat, or {@code null} before the
+	 * first one.
+	 */
+	private volatile @Nullable Boolean writable;
 
 	private volatile boolean resetting;
 
@@ -227,8 +234,8 @@ public final class MemberListUpdater {
 		if (!this.running || (view.adopting() && !leaving && !mayAdopt())) {
 			return done();
 		}
-		boolean renews = view.hasAllMembers() && !view.adopting() && !leaving;
-		CompletionStage<Boolean> current = renews ? heartbeat(view.list()) : CompletableFuture.completedStage(false);
+		CompletionStage<Boolean> current = renews(view) ? heartbeat(view.list())
+				: CompletableFuture.completedStage(false);
 		return current
 			.thenCompose((unchanged) -> (unchanged && view.isSettled()) ? done() : rollCall().thenCompose(this::review))
 			.whenComplete((result, failure) -> {
@@ -238,6 +245,10 @@ public final class MemberListUpdater {
 					retrySoon();
 				}
 			});
+	}
+
+	private static boolean renews(MemberListView view) {
+		return view.hasAllMembers() && !view.adopting() && !view.hasLeft(view.node());
 	}
 
 	private void retrySoon() {
@@ -257,6 +268,7 @@ public final class MemberListUpdater {
 		int pauses = this.quorum.countPauses();
 		long sent = this.context.scheduler().housekeeping().nanoTime();
 		return observe(this.store.heartbeat(this.context.hubId(), list.version())).handle((unchanged, failure) -> {
+			this.writable = failure == null;
 			if (failure == null && unchanged) {
 				this.quorum.renewed(sent);
 				this.quorum.confirm(pauses);
@@ -331,8 +343,40 @@ public final class MemberListUpdater {
 			this.quorum.confirm(pauses);
 			MemberList next = nextList(stored, replies);
 			publishChanges();
-			return (next != null) ? replace(version, next) : done();
+			return (next != null) ? announceAndReplace(stored.list(), next, replies) : done();
 		});
+	}
+
+	/**
+	 * Replace the list once the members on this side know which nodes the new list
+	 * admits. Otherwise let the roll call of the next round tell them.
+	 */
+	private CompletionStage<Void> announceAndReplace(MemberList current, MemberList next,
+			List<MemberListView> replies) {
+		Set<String> candidates = next.members()
+			.keySet()
+			.stream()
+			.filter((node) -> !current.members().containsKey(node))
+			.map(HubNode::id)
+			.collect(Collectors.toSet());
+		Boolean writable = this.writable;
+		if (!candidates.isEmpty() && renews(this.quorum.view()) && !Boolean.TRUE.equals(writable)) {
+			// A database that accepts no writes could neither admit nor drop candidates
+			if (writable == null) {
+				this.rounds.trigger();
+			}
+			return done();
+		}
+		this.quorum.propose(current.version(), candidates);
+		boolean announced = candidates.isEmpty() || replies.stream()
+			.filter((reply) -> current.members().containsKey(reply.node()))
+			.allMatch((reply) -> reply.list().version() == current.version()
+					&& reply.candidates().containsAll(candidates));
+		if (announced) {
+			return replace(current.version(), next);
+		}
+		this.rounds.trigger();
+		return done();
 	}
 
 	private static boolean isKnownToAllMembers(MemberListView own, List<MemberListView> replies) {

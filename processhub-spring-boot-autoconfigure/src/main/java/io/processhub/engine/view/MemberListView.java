@@ -28,9 +28,11 @@ import io.processhub.wire.WireWriter;
  * @param confirmed whether the node has checked the list since its last long JVM pause
  * @param adopting whether the node still follows the previous strategy of the hub
  * @param shuttingDown whether the node has begun to shut down
+ * @param candidates the ids of the nodes that the next version of the list may already
+ * have admitted
  */
 record MemberListView(HubNode node, MemberList list, Set<String> left, Set<String> reachable, long synchronizedAt,
-		boolean refused, boolean confirmed, boolean adopting, boolean shuttingDown) {
+		boolean refused, boolean confirmed, boolean adopting, boolean shuttingDown, Set<String> candidates) {
 
 	/**
 	 * Return the members that a quorum must contain.
@@ -45,6 +47,15 @@ record MemberListView(HubNode node, MemberList list, Set<String> left, Set<Strin
 
 	boolean hasAllMembers() {
 		return !required().isEmpty() && missing().isEmpty();
+	}
+
+	/**
+	 * Return the number of candidates that are unreachable and have not left. Such a
+	 * candidate may be a member by now, and replace the list on another side of a network
+	 * partition.
+	 */
+	long missingCandidates() {
+		return this.candidates.stream().filter((id) -> !this.reachable.contains(id) && !this.left.contains(id)).count();
 	}
 
 	boolean isMember() {
@@ -65,7 +76,7 @@ record MemberListView(HubNode node, MemberList list, Set<String> left, Set<Strin
 	boolean isSettled() {
 		Set<HubNode> members = this.list.members().keySet();
 		return hasAllMembers() && required().size() == members.size() && this.list.inSync().containsAll(members)
-				&& this.reachable.size() == members.size();
+				&& this.reachable.size() == members.size() && this.candidates.isEmpty();
 	}
 
 	/**
@@ -82,14 +93,14 @@ record MemberListView(HubNode node, MemberList list, Set<String> left, Set<Strin
 		writer.writeAll(this.left, WireWriter::writeString).writeAll(this.reachable, WireWriter::writeString);
 		writer.writeLong(this.synchronizedAt);
 		writer.writeBoolean(this.refused).writeBoolean(this.confirmed).writeBoolean(this.adopting);
-		writer.writeBoolean(this.shuttingDown);
+		writer.writeBoolean(this.shuttingDown).writeAll(this.candidates, WireWriter::writeString);
 	}
 
 	static MemberListView readFrom(WireReader reader) {
 		return new MemberListView(new HubNode(WireFields.readName(reader), WireFields.readName(reader)),
 				MemberList.parse(WireFields.readRevision(reader), reader.readString()), readIds(reader),
 				readIds(reader), WireFields.readRevision(reader), reader.readBoolean(), reader.readBoolean(),
-				reader.readBoolean(), reader.readBoolean());
+				reader.readBoolean(), reader.readBoolean(), readIds(reader));
 	}
 
 	private static Set<String> readIds(WireReader reader) {

@@ -97,6 +97,11 @@ final class MemberListWarnings {
 					+ "network between the nodes")
 				.formatted(this.hub, view.node().name(), names(view.required()));
 		}
+		if (view.hasAllMembers() && view.missingCandidates() > 0) {
+			return ("Hub '%s' has no quorum on %s, which cannot reach a node that was being added to the member list. "
+					+ "The node continues when it reaches the database or that node")
+				.formatted(this.hub, view.node().name());
+		}
 		String members = view.missing().isEmpty() ? "has yet to check the member list"
 				: "cannot reach the members " + names(view.missing());
 		String remedy = (this.nodes.memberList().storeFailure() != null)

@@ -64,7 +64,10 @@ record RollCall(MemberListView own, Map<HubNode, MemberListView> side, Duration 
 				next = (this.side.size() == this.own.reachable().size()) ? list.nextGeneration(members()) : list;
 			}
 		}
-		return next.hasSameContent(list) ? null : next;
+		// A new version with the same members prevents a late admission of the candidates
+		boolean dropsCandidates = next.version() > list.version() && !this.own.candidates().isEmpty()
+				&& !this.own.hasLeft(this.own.node());
+		return (next.hasSameContent(list) && !dropsCandidates) ? null : next;
 	}
 
 	/**

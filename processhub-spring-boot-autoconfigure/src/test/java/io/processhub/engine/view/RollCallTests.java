@@ -38,10 +38,19 @@ class RollCallTests {
 		assertThat(rollCall(false).nextList(Duration.ZERO, false).members()).containsOnlyKeys(this.joined);
 	}
 
+	@Test
+	void listWithTheSameMembersIsWrittenIfACandidateHasVanished() {
+		MemberList list = new MemberList(2, 0, Map.of(this.joined, 2L), List.of(this.joined));
+		MemberListView view = new MemberListView(this.joined, list, Set.of(), Set.of(this.joined.id()), 2, false, true,
+				false, false, Set.of(this.crashed.id()));
+		assertThat(new RollCall(view, Map.of(this.joined, view), EXPIRY, false).nextList(Duration.ZERO, false))
+			.isEqualTo(new MemberList(3, 0, list.members(), list.inSync()));
+	}
+
 	private RollCall rollCall(boolean replicated) {
 		MemberList list = new MemberList(2, 0, Map.of(this.crashed, 1L, this.joined, 2L), List.of(this.crashed));
 		MemberListView view = new MemberListView(this.joined, list, Set.of(), Set.of(this.joined.id()), 0, false, true,
-				false, false);
+				false, false, Set.of());
 		return new RollCall(view, Map.of(this.joined, view), EXPIRY, replicated);
 	}
 
