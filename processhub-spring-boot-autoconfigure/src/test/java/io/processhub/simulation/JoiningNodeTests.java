@@ -29,36 +29,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("simulation")
 class JoiningNodeTests {
 
+	private final SimulatedWorld world = new SimulatedWorld(1);
+
 	@ParameterizedTest
 	@EnumSource
 	void templateWorksAsSoonAsTheNodeAcceptsProcesses(Durability durability) {
-		SimulatedWorld world = new SimulatedWorld(1);
-		SimulatedCluster cluster = new SimulatedCluster(world, new StoreQuorumPlan(durability, 2));
-		SimulatedMember first = cluster.join("n1");
-		world.run(Duration.ofSeconds(3));
+		SimulatedMember first = startFirstNode(durability);
+		SimulatedCluster cluster = first.cluster();
 		first.hub().start(List.of(ProcessSpec.of("p", SimulationPlan.TYPE)), StartOptions.defaults());
 		SimulatedMember joining = cluster.join("n2");
-		assertThat(
-				world.runUntil(() -> joining.hub().nodes().stream().filter(joining.hub()::takesProcesses).count() == 2,
-						Duration.ofSeconds(10)))
+		assertThat(this.world.runUntil(
+				() -> joining.hub().nodes().stream().filter(joining.hub()::takesProcesses).count() == 2,
+				Duration.ofSeconds(10)))
 			.isTrue();
 		assertThat(joining.isUp()).isFalse();
 		CompletableFuture<Object> reply = joining.hub().call("p", 1L, Object.class);
-		world.run(Duration.ofSeconds(2));
+		this.world.run(Duration.ofSeconds(2));
 		assertThat(reply).isCompleted();
 	}
 
 	@Test
 	void nodeThatIsDrainedWhileItJoinsStaysDrained() {
-		SimulatedWorld world = new SimulatedWorld(1);
-		SimulatedCluster cluster = new SimulatedCluster(world, new StoreQuorumPlan(Durability.STORE, 2));
-		SimulatedMember first = cluster.join("n1");
-		world.run(Duration.ofSeconds(3));
+		SimulatedMember first = startFirstNode(Durability.STORE);
+		SimulatedCluster cluster = first.cluster();
 		SimulatedMember joining = cluster.join("n2");
-		assertThat(world.runUntil(() -> first.hub().nodes().size() == 2, Duration.ofSeconds(10))).isTrue();
+		assertThat(this.world.runUntil(() -> first.hub().nodes().size() == 2, Duration.ofSeconds(10))).isTrue();
 		assertThat(joining.isUp()).isFalse();
 		CompletableFuture<Void> drained = first.hub().drain("n2");
-		world.run(Duration.ofSeconds(5));
+		this.world.run(Duration.ofSeconds(5));
 		assertThat(drained).isCompleted();
 		assertThat(joining.isUp()).isTrue();
 		assertThat(first.hub().takesProcesses(joining.hub().localNode())).isFalse();
@@ -66,21 +64,20 @@ class JoiningNodeTests {
 
 	@Test
 	void storedProcessesRunAfterAFullRestartWhileAnotherNodeWaitsForItsAdmission() {
-		SimulatedWorld world = new SimulatedWorld(1);
-		SimulatedCluster cluster = new SimulatedCluster(world, new StoreQuorumPlan(Durability.STORE, 2));
-		SimulatedMember crashed = cluster.join("n1");
-		world.run(Duration.ofSeconds(3));
+		SimulatedMember crashed = startFirstNode(Durability.STORE);
+		SimulatedCluster cluster = crashed.cluster();
 		List<String> ids = IntStream.range(0, 30).mapToObj((i) -> "p" + i).toList();
 		crashed.hub()
 			.start(ids.stream().map((id) -> ProcessSpec.of(id, SimulationPlan.TYPE)).toList(), StartOptions.defaults());
-		world.run(Duration.ofSeconds(3));
+		this.world.run(Duration.ofSeconds(3));
 		cluster.crash(crashed);
-		world.run(Duration.ofSeconds(20));
+		this.world.run(Duration.ofSeconds(20));
 		SimulatedMember first = cluster.join("n2");
-		assertThat(world.runUntil(() -> cluster.memberList().hasOnly(first.side()), Duration.ofSeconds(10))).isTrue();
+		assertThat(this.world.runUntil(() -> cluster.memberList().hasOnly(first.side()), Duration.ofSeconds(10)))
+			.isTrue();
 		SimulatedMember waiting = cluster.join("n3");
 		cluster.memberList().disconnect(List.of(first, waiting));
-		world.run(Duration.ofSeconds(5));
+		this.world.run(Duration.ofSeconds(5));
 		assertThat(waiting.isUp()).isFalse();
 		assertThat(cluster.ledger().running()).containsOnlyKeys(ids);
 	}
@@ -88,44 +85,45 @@ class JoiningNodeTests {
 	@ParameterizedTest
 	@EnumSource
 	void memberWithoutTheDatabaseLosesItsQuorumIfAPartitionHidesAnAdmission(Durability durability) {
-		SimulatedWorld world = new SimulatedWorld(1);
-		SimulatedCluster cluster = new SimulatedCluster(world, new StoreQuorumPlan(durability, 2));
-		SimulatedMember first = cluster.join("n1");
-		world.run(Duration.ofSeconds(3));
+		SimulatedMember first = startFirstNode(durability);
+		SimulatedCluster cluster = first.cluster();
 		cluster.memberList().disconnect(List.of(first));
 		cluster.join("n2");
-		assertThat(world.runUntil(() -> cluster.memberList().memberIds().size() == 2, Duration.ofSeconds(10))).isTrue();
+		assertThat(this.world.runUntil(() -> cluster.memberList().memberIds().size() == 2, Duration.ofSeconds(10)))
+			.isTrue();
 		cluster.split(List.of(first), Duration.ofSeconds(30));
-		world.run(Duration.ofSeconds(9));
+		this.world.run(Duration.ofSeconds(9));
 		assertThat(first.hub().isPartitioned()).isTrue();
 	}
 
 	@Test
 	void memberKeepsItsQuorumIfANodeJoinsAndCrashesDuringAnOutageOfTheDatabase() {
-		SimulatedWorld world = new SimulatedWorld(1);
-		SimulatedCluster cluster = new SimulatedCluster(world, new StoreQuorumPlan(Durability.STORE, 2));
-		SimulatedMember first = cluster.join("n1");
-		world.run(Duration.ofSeconds(3));
+		SimulatedMember first = startFirstNode(Durability.STORE);
+		SimulatedCluster cluster = first.cluster();
 		SimulatedMember joining = cluster.join("n2");
 		cluster.memberList().disconnect(List.of(first, joining));
-		world.run(Duration.ofSeconds(3));
+		this.world.run(Duration.ofSeconds(3));
 		cluster.crash(joining);
-		world.run(Duration.ofSeconds(9));
+		this.world.run(Duration.ofSeconds(9));
 		assertThat(first.hub().isPartitioned()).isFalse();
 	}
 
 	@Test
 	void memberKeepsItsQuorumIfANodeJoinsAndCrashesWhileTheDatabaseIsReadOnly() {
-		SimulatedWorld world = new SimulatedWorld(1);
-		SimulatedCluster cluster = new SimulatedCluster(world, new StoreQuorumPlan(Durability.STORE, 2));
-		SimulatedMember first = cluster.join("n1");
-		world.run(Duration.ofSeconds(3));
+		SimulatedMember first = startFirstNode(Durability.STORE);
+		SimulatedCluster cluster = first.cluster();
 		cluster.memberList().makeReadOnly();
 		SimulatedMember joining = cluster.join("n2");
-		world.run(Duration.ofSeconds(3));
+		this.world.run(Duration.ofSeconds(3));
 		cluster.crash(joining);
-		world.run(Duration.ofSeconds(9));
+		this.world.run(Duration.ofSeconds(9));
 		assertThat(first.hub().isPartitioned()).isFalse();
+	}
+
+	private SimulatedMember startFirstNode(Durability durability) {
+		SimulatedMember first = new SimulatedCluster(this.world, new StoreQuorumPlan(durability, 2)).join("n1");
+		this.world.run(Duration.ofSeconds(3));
+		return first;
 	}
 
 }

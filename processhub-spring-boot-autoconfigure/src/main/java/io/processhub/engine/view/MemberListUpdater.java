@@ -348,8 +348,9 @@ public final class MemberListUpdater {
 	}
 
 	/**
-	 * Replace the list once the members on this side know which nodes the new list
-	 * admits. Otherwise let the roll call of the next round tell them.
+	 * Write the new list if every member that has replied knows which nodes the list
+	 * adds. Otherwise, start another round, which first sends the ids of those nodes to
+	 * the members.
 	 */
 	private CompletionStage<Void> announceAndReplace(MemberList current, MemberList next,
 			List<MemberListView> replies) {
