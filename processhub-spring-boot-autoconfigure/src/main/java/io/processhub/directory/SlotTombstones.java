@@ -50,6 +50,8 @@ final class SlotTombstones {
 
 	private static final String SUCCESSOR_STOPPED = " successor stopped ";
 
+	private static final String SUPERSEDING_STOPPED = " superseding stopped ";
+
 	private final Set<Tombstone> removed = new LinkedHashSet<>();
 
 	void add(String id, long incarnation) {
@@ -71,9 +73,14 @@ final class SlotTombstones {
 	 * superseded, if any.
 	 */
 	void addPredecessorsOf(ProcessRecord stopped) {
-		if (contains(SUCCESSOR + stopped.process(), stopped.incarnation())
-				|| contains(stopped.process(), stopped.incarnation() ^ SUPERSEDING)) {
+		if (contains(SUCCESSOR + stopped.process(), stopped.incarnation())) {
 			add(SUCCESSOR_STOPPED + stopped.process(), 0);
+		}
+		if (contains(stopped.process(), stopped.incarnation() ^ SUPERSEDING)) {
+			// Move the stop to the end, because it applies only to the markers before it
+			Tombstone stop = Tombstone.of(SUPERSEDING_STOPPED + stopped.process(), 0);
+			this.removed.removeIf(stop::matches);
+			add(stop);
 		}
 	}
 
@@ -94,7 +101,12 @@ final class SlotTombstones {
 	 * process has been stopped since.
 	 */
 	boolean isSuperseded(String id, long token) {
-		return contains(id, token ^ SUPERSEDED) && contains(SUCCESSOR_STOPPED + id, 0);
+		if (!contains(id, token ^ SUPERSEDED)) {
+			return false;
+		}
+		Tombstone marker = Tombstone.of(id, token ^ SUPERSEDED);
+		Tombstone stop = Tombstone.of(SUPERSEDING_STOPPED + id, 0);
+		return this.removed.stream().dropWhile((each) -> !marker.matches(each)).anyMatch(stop::matches);
 	}
 
 	private void add(Tombstone removal) {
@@ -183,6 +195,10 @@ final class SlotTombstones {
 			CRC32 checksum = new CRC32();
 			checksum.update(id.getBytes(StandardCharsets.UTF_8));
 			return new Tombstone(Slots.digest(id, incarnation), (int) checksum.getValue());
+		}
+
+		boolean matches(Tombstone stored) {
+			return this.digest == stored.digest && (this.checksum == stored.checksum || stored.checksum == ANY_ID);
 		}
 
 	}

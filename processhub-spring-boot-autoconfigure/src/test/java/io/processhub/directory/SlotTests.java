@@ -132,6 +132,19 @@ class SlotTests {
 		assertThat(read("a").incarnation()).isEqualTo(11);
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void earlierStopOfTheSameIdDoesNotEndTheProcessOfASupersededStart(boolean stoppedAgain) {
+		change(claim("a", "n2", 8));
+		SlotOperation.MarkRemoved.superseded(7, read("a")).forEach(this::change);
+		change(new SlotOperation.Remove("a", 0));
+		Slot isolated = supersedeStartOnAnotherSide();
+		change(stoppedAgain ? new SlotOperation.Remove("a", 0) : new SlotOperation.Abandon("a", read("a").epoch()));
+		assertThat(change(claim("a", "n1", 7)).done()).isFalse();
+		this.slot.merge(isolated);
+		assertThat(find("a") == null).isEqualTo(stoppedAgain);
+	}
+
 	@Test
 	void lateClaimOfASupersededStartIsRefusedAfterTheStop() {
 		supersedeStartOnAnotherSide();
