@@ -229,8 +229,8 @@ public final class Registry {
 
 	/**
 	 * Raise the highest known revision of a slot to at least the given value. Callers
-	 * pass an epoch from the process store, so that new epochs are higher than the stored
-	 * ones, even after a full cluster restart.
+	 * pass an epoch from the process store or from a register, so that new epochs are
+	 * higher than that one, even after a full cluster restart.
 	 */
 	public void advanceRevision(int slot, long revision) {
 		SlotCache replica = this.slots[slot];

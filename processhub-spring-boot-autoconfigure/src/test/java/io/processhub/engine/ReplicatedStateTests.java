@@ -31,6 +31,7 @@ import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
 import io.processhub.engine.protocol.MessageKind;
+import io.processhub.engine.replication.Registers;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessStart;
 import io.processhub.registry.RegistryChange;
@@ -52,6 +53,8 @@ class ReplicatedStateTests {
 
 	private static final Duration MOMENT = Duration.ofSeconds(3);
 
+	private static final long HIGH_EPOCH = 1L << 50;
+
 	private static final DynamicQuorum DYNAMIC_QUORUM = new DynamicQuorum(51, Duration.ofSeconds(30));
 
 	private final TestCluster cluster = new TestCluster();
@@ -71,6 +74,27 @@ class ReplicatedStateTests {
 		eraseCheckpoints();
 		kill(nodes[0]);
 		assertThat(call(nodes[2], id, "get")).isEqualTo(3L);
+	}
+
+	@Test
+	void failoverUnderAnOutdatedEpochContinuesUnderAHigherOne() {
+		Member[] nodes = join(3);
+		String id = startWithCount(nodes[0], 3);
+		eraseCheckpoints();
+		acquireElsewhere(id, nodes);
+		kill(nodes[0]);
+		assertThat(call(nodes[2], id, "get")).isEqualTo(3L);
+		assertThat(this.cluster.directory().get(id).epoch()).isGreaterThan(HIGH_EPOCH);
+	}
+
+	@Test
+	void startUnderAnOutdatedEpochIsRetriedUnderAHigherOne() {
+		Member[] nodes = join(3);
+		ProcessSpec spec = ProcessSpec.of("again", TestCluster.TYPE);
+		this.cluster.await(nodes[0].hub.start(spec.withTag("refuse")));
+		acquireElsewhere(spec.id(), nodes);
+		this.cluster.await(nodes[0].hub.start(spec)).orThrow();
+		assertThat(this.cluster.directory().get(spec.id()).epoch()).isGreaterThan(HIGH_EPOCH);
 	}
 
 	@Test
@@ -760,6 +784,12 @@ class ReplicatedStateTests {
 			.forEach((id, record) -> this.cluster.slots.get(Slots.of(id))
 				.execute(new SlotCommand.Change(0,
 						List.of(new SlotOperation.Checkpoint(id, record.epoch(), Long.MAX_VALUE, null)))));
+	}
+
+	private static void acquireElsewhere(String id, Member... nodes) {
+		for (Member node : nodes) {
+			Registers.acquireElsewhere(node.parts().hub().replicated, id, HIGH_EPOCH);
+		}
 	}
 
 	private static ProcessState state(Member node, String id) {

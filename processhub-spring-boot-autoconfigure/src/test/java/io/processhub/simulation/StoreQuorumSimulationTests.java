@@ -123,7 +123,18 @@ class StoreQuorumSimulationTests {
 
 	@Test
 	void callIsAppliedOnceIfItsHandlerOvertakesTheCaller() {
-		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 3) {
+		SimulationPlan plan = callerRunsPlan();
+		QuorumSimulationTests.assertStrictly(plan + ", caller runs", plan, SEEDS);
+	}
+
+	@Test
+	void epochGrowsIfTheWinnerOfAPartitionMergesIntoAnExcludedNode() {
+		SimulationPlan plan = callerRunsPlan();
+		assertThat(SimulationRun.of(plan.course(1799072155), plan).failure()).isNull();
+	}
+
+	private static SimulationPlan callerRunsPlan() {
+		return new StoreQuorumPlan(Durability.CLUSTER, 3) {
 
 			@Override
 			boolean isCallerRuns() {
@@ -131,7 +142,6 @@ class StoreQuorumSimulationTests {
 			}
 
 		};
-		QuorumSimulationTests.assertStrictly(plan + ", caller runs", plan, SEEDS);
 	}
 
 	/**

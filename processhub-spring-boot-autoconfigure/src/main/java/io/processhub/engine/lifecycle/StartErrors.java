@@ -20,6 +20,7 @@ import io.processhub.directory.Labels;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.lifecycle.StartOutcome.Failed;
+import io.processhub.engine.replication.OutdatedEpochException;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -66,6 +67,9 @@ public final class StartErrors {
 		}
 		if (failure instanceof TimeoutException) {
 			return Reason.TIMEOUT;
+		}
+		if (failure instanceof OutdatedEpochException) {
+			return Reason.UNAVAILABLE;
 		}
 		return (failure instanceof HubPartitionedException) ? Reason.PARTITIONED : Reason.START_FAILED;
 	}

@@ -83,7 +83,7 @@ final class RegisterAcquirer {
 				.stream()
 				.map((response) -> response.reply().holders())
 				.filter(Objects::nonNull)
-				.max(Comparator.comparingLong(HolderSet::term))
+				.max(Comparator.comparingLong(HolderSet::term).thenComparingLong(HolderSet::epoch))
 				.orElse(null);
 			if (process == null) {
 				return CompletableFuture.completedStage(promises(id, term, responses, responders, newest));
@@ -216,20 +216,20 @@ final class RegisterAcquirer {
 	/**
 	 * Choose new holders, write a state to them, and publish the new holder set to all
 	 * nodes.
-	 * @param running whether the process runs on this node
+	 * @param process the process that is to use the state on this node, or {@code null}
+	 * if the state is only to be copied to other holders
 	 * @return completes with the holder set once a quorum has accepted it
 	 */
-	CompletionStage<HolderSet> install(Promises promises, String type, List<Long> incarnations, boolean running,
-			StateCopy copy) {
+	CompletionStage<HolderSet> install(Promises promises, @Nullable ProcessRecord process, StateCopy copy) {
 		Cluster cluster = this.nodes.cluster();
 		String id = promises.id();
 		HolderSet before = promises.holders();
 		List<String> holders = this.selector.select(cluster, id, promises.responders().knownToAQuorum(this.nodes),
-				running ? this.context.node().id() : null, (before != null) ? before.holders() : List.of());
+				(process != null) ? this.context.node().id() : null, (before != null) ? before.holders() : List.of());
 		if (holders.size() < this.selector.required(cluster)) {
 			return CompletableFuture.failedStage(RegisterException.retry("too few nodes can hold its state"));
 		}
-		HolderSet set = new HolderSet(promises.term(), type, holders, incarnations);
+		HolderSet set = promises.nextHolderSet(holders, process);
 		return sendToAll(set, RegisterCommand.write(id, copy.withTerm(set.term())))
 			.thenCompose((written) -> this.channels.broadcast(RegisterCommand.publish(id, set)))
 			.thenApply((responses) -> {
@@ -278,10 +278,27 @@ final class RegisterAcquirer {
 			@Nullable StateCopy newest, String source) {
 
 		/**
+		 * Return the highest epoch under which an instance has acquired the state, or 0
+		 * if none is known.
+		 */
+		long epoch() {
+			return (this.holders != null) ? this.holders.epoch() : 0;
+		}
+
+		private HolderSet nextHolderSet(List<String> nodes, @Nullable ProcessRecord process) {
+			if (process == null) {
+				HolderSet before = Objects.requireNonNull(this.holders);
+				return new HolderSet(this.term, before.type(), nodes, before.incarnations(), before.epoch());
+			}
+			return new HolderSet(this.term, process.spec().type(), nodes, incarnationsWith(process.incarnation()),
+					Math.max(epoch(), process.epoch()));
+		}
+
+		/**
 		 * Return the last incarnations that have used the state, ending with the given
 		 * one.
 		 */
-		List<Long> incarnationsWith(long incarnation) {
+		private List<Long> incarnationsWith(long incarnation) {
 			List<Long> all = new ArrayList<>((this.holders != null) ? this.holders.incarnations() : List.of());
 			all.remove(Long.valueOf(incarnation));
 			all.add(incarnation);

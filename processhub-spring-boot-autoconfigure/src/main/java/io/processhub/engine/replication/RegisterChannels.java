@@ -137,7 +137,8 @@ final class RegisterChannels {
 		Duration timeout = TIMEOUT.plus(TRANSFER_TIME.multipliedBy(bytes / MAX_BATCH_BYTES));
 		this.requests
 			.ask(member, MessageKind.REGISTER_COMMANDS, Math.min(bytes, MAX_BATCH_BYTES), timeout,
-					(writer) -> writer.writeString(node).writeAll(batch, (to, each) -> each.command().writeTo(to)))
+					(writer) -> RegisterCommand.writeAll(writer.writeString(node),
+							batch.stream().map(Pending::command).toList()))
 			.thenApply((reply) -> read(reply, batch.size()))
 			.whenComplete((responses, failure) -> {
 				if (failure != null) {
@@ -157,7 +158,7 @@ final class RegisterChannels {
 
 	private static List<Response> read(WireReader reader, int expected) {
 		RosterReport report = reader.readBoolean() ? RosterReport.readFrom(reader) : null;
-		List<RegisterReply> replies = reader.readAll(RegisterReply::readFrom);
+		List<RegisterReply> replies = RegisterReply.readAll(reader);
 		RosterReport stamped = (report != null) ? report.with(ListStamp.readFrom(reader)) : null;
 		List<Response> responses = replies.stream().map((reply) -> new Response(reply, stamped)).toList();
 		if (responses.size() != expected) {
@@ -203,7 +204,7 @@ final class RegisterChannels {
 		// Ignore commands for another node id: a hub that has restarted on the same
 		// member is a new node, and must not reply in the name of the old one
 		boolean addressed = request.readString().equals(this.context.node().id());
-		List<RegisterCommand> commands = request.readAll(RegisterCommand::readFrom);
+		List<RegisterCommand> commands = RegisterCommand.readAll(request);
 		ListedMembers listed = this.roster.listed();
 		List<RegisterReply> replies = addressed ? commands.stream().map(this::execute).toList() : List.of();
 		boolean acquiring = commands.stream()
@@ -215,7 +216,7 @@ final class RegisterChannels {
 			if (acquiring) {
 				report.writeTo(writer);
 			}
-			writer.writeAll(replies, (to, reply) -> reply.writeTo(to));
+			RegisterReply.writeAll(writer, replies);
 			if (acquiring) {
 				report.stamp().writeTo(writer);
 			}

@@ -5,6 +5,8 @@
 
 package io.processhub.engine.replication;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.WireFields;
@@ -57,7 +59,7 @@ record RegisterCommand(Kind kind, String id, long term, @Nullable HolderSet hold
 		return OVERHEAD + this.id.length() + ((this.copy != null) ? this.copy.size() : 0);
 	}
 
-	void writeTo(WireWriter writer) {
+	private void writeTo(WireWriter writer) {
 		writer.writeByte(this.kind.ordinal()).writeString(this.id).writeLong(this.term);
 		if (this.holders != null) {
 			this.holders.writeTo(writer);
@@ -67,7 +69,26 @@ record RegisterCommand(Kind kind, String id, long term, @Nullable HolderSet hold
 		}
 	}
 
-	static RegisterCommand readFrom(WireReader reader) {
+	/**
+	 * Write a batch of commands, which must be the last part of its message.
+	 */
+	static void writeAll(WireWriter writer, List<RegisterCommand> commands) {
+		writer.writeAll(commands, (to, command) -> command.writeTo(to));
+		for (RegisterCommand command : commands) {
+			if (command.holders != null) {
+				command.holders.writeEpochTo(writer);
+			}
+		}
+	}
+
+	static List<RegisterCommand> readAll(WireReader reader) {
+		return reader.readAll(RegisterCommand::readFrom)
+			.stream()
+			.map((each) -> (each.holders != null) ? publish(each.id, each.holders.withEpochFrom(reader)) : each)
+			.toList();
+	}
+
+	private static RegisterCommand readFrom(WireReader reader) {
 		Kind kind = reader.readEnum(KINDS);
 		return new RegisterCommand(kind, WireFields.readProcess(reader), WireFields.readEpoch(reader),
 				(kind == Kind.PUBLISH) ? HolderSet.readFrom(reader) : null,

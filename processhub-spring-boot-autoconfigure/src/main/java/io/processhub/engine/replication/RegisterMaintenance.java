@@ -258,12 +258,10 @@ final class RegisterMaintenance {
 		CompletionStage<RegisterAcquirer.Promises> prepared = this.acquirer.prepare(id, null);
 		this.backoff.repairStarted(id);
 		return prepared.thenCompose((promises) -> this.acquirer.read(promises).thenCompose((copy) -> {
-			HolderSet before = promises.holders();
-			if (before == null || copy == null) {
+			if (promises.holders() == null || copy == null) {
 				return CompletableFuture.completedStage(null);
 			}
-			return this.acquirer.install(promises, before.type(), before.incarnations(), false, copy)
-				.thenApply((installed) -> null);
+			return this.acquirer.install(promises, null, copy).thenApply((installed) -> null);
 		}));
 	}
 

@@ -5,6 +5,8 @@
 
 package io.processhub.engine.replication;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.WireFields;
@@ -25,7 +27,7 @@ record RegisterReply(boolean accepted, long promised, @Nullable HolderSet holder
 		return new RegisterReply(accepted, promised, null, null);
 	}
 
-	void writeTo(WireWriter writer) {
+	private void writeTo(WireWriter writer) {
 		writer.writeBoolean(this.accepted).writeLong(this.promised).writeBoolean(this.holders != null);
 		if (this.holders != null) {
 			this.holders.writeTo(writer);
@@ -36,7 +38,29 @@ record RegisterReply(boolean accepted, long promised, @Nullable HolderSet holder
 		}
 	}
 
-	static RegisterReply readFrom(WireReader reader) {
+	/**
+	 * Write replies, followed by the epochs of their holder sets, which older releases
+	 * ignore.
+	 */
+	static void writeAll(WireWriter writer, List<RegisterReply> replies) {
+		writer.writeAll(replies, (to, reply) -> reply.writeTo(to));
+		for (RegisterReply reply : replies) {
+			if (reply.holders != null) {
+				reply.holders.writeEpochTo(writer);
+			}
+		}
+	}
+
+	static List<RegisterReply> readAll(WireReader reader) {
+		return reader.readAll(RegisterReply::readFrom)
+			.stream()
+			.map((each) -> (each.holders != null)
+					? new RegisterReply(each.accepted, each.promised, each.holders.withEpochFrom(reader), each.copy)
+					: each)
+			.toList();
+	}
+
+	private static RegisterReply readFrom(WireReader reader) {
 		return new RegisterReply(reader.readBoolean(), WireFields.readRevision(reader),
 				reader.readBoolean() ? HolderSet.readFrom(reader) : null,
 				reader.readBoolean() ? StateCopy.readFrom(reader) : null);

@@ -114,7 +114,7 @@ final class RegisterSynchronizer {
 					throw new WireException("Slot " + nextSlot + " does not follow slot " + firstSlot);
 				}
 				reply.readAll((from) -> Map.entry(WireFields.readProcess(from), HolderSet.readFrom(from)))
-					.forEach((each) -> this.table.learn(each.getKey(), each.getValue()));
+					.forEach((each) -> this.table.learn(each.getKey(), each.getValue().withEpochFrom(reply)));
 				this.table.raiseFloor(floor);
 				RosterReport report = unstamped.with(ListStamp.readFrom(reply));
 				return (nextSlot < Slots.COUNT) ? pull(member, view, nextSlot).thenApply((later) -> report)
@@ -148,6 +148,7 @@ final class RegisterSynchronizer {
 			report.writeTo(writer);
 			writer.writeLong(this.table.floor()).writeInt(nextSlot);
 			writer.writeAll(page, (to, each) -> each.getValue().writeTo(to.writeString(each.getKey())));
+			page.forEach((each) -> each.getValue().writeEpochTo(writer));
 			report.stamp().writeTo(writer);
 		};
 	}

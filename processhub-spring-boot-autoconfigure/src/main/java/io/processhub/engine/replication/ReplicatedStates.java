@@ -95,7 +95,8 @@ public final class ReplicatedStates {
 		this.channels = new RegisterChannels(context, nodes, requests, table, this.roster, removed);
 		this.synchronizer = new RegisterSynchronizer(context, nodes, requests, table, this.roster);
 		RegisterAcquirer acquirer = new RegisterAcquirer(context, nodes, table, this.channels, selector, removed);
-		this.leases = new StateLeases(context, registry, nodes, table, acquirer, fence);
+		this.leases = new StateLeases(context, registry, nodes, table, acquirer,
+				new EpochRaiser(context, registry, directory, busy, fence.trigger()), fence);
 		this.maintenance = new RegisterMaintenance(context, nodes, table, this.roster, this.synchronizer, acquirer,
 				selector, this.leases, busy);
 		this.cleaner = new RegisterCleaner(context, registry, nodes, table, this.channels, removed);

@@ -43,8 +43,6 @@ final class StateLease {
 
 	private final ProcessRecord process;
 
-	private final long token;
-
 	private final long session;
 
 	private final Consumer<StateLease> whenSuperseded;
@@ -71,15 +69,14 @@ final class StateLease {
 
 	/**
 	 * Create a lease that has not acquired the register yet.
-	 * @param token identifies the assignment of the process to this node
+	 * @param process the record with the epoch and the token of the activation
 	 * @param whenSuperseded called when another activation has acquired the register
 	 */
-	StateLease(HubContext context, RegisterAcquirer acquirer, ProcessRecord process, long token,
+	StateLease(HubContext context, RegisterAcquirer acquirer, ProcessRecord process,
 			Consumer<StateLease> whenSuperseded) {
 		this.context = context;
 		this.acquirer = acquirer;
 		this.process = process;
-		this.token = token;
 		this.session = context.token();
 		this.whenSuperseded = whenSuperseded;
 	}
@@ -93,7 +90,7 @@ final class StateLease {
 	}
 
 	long token() {
-		return this.token;
+		return this.process.token();
 	}
 
 	long session() {
@@ -102,26 +99,33 @@ final class StateLease {
 
 	/**
 	 * Make one attempt to acquire the register, and read its state, for an instance that
-	 * is about to start.
+	 * is about to start. The attempt fails if an instance with a higher epoch has
+	 * acquired the register before, so that a fencing token does not decrease.
 	 * @param fallback the state to use if the register is empty
 	 * @return completes with the newest copy in the register. If the register was empty,
 	 * the copy has the fallback state and session 0
 	 */
 	CompletionStage<StateCopy> acquire(byte @Nullable [] fallback) {
-		long incarnation = this.process.incarnation();
 		return this.acquirer.prepare(id(), this.process)
+			.thenApply(this::checkEpoch)
 			.thenCompose((promises) -> this.acquirer.read(promises).thenCompose((newest) -> {
 				StateCopy found = (newest != null) ? newest : StateCopy.of(promises.term(), 0, 0, fallback);
 				StateCopy own = StateCopy.of(promises.term(), this.session, 0, found.state());
-				return this.acquirer.install(promises, type(), promises.incarnationsWith(incarnation), true, own)
-					.thenApply((installed) -> {
-						synchronized (this) {
-							this.holders = installed;
-							this.state = found.state();
-						}
-						return found;
-					});
+				return this.acquirer.install(promises, this.process, own).thenApply((installed) -> {
+					synchronized (this) {
+						this.holders = installed;
+						this.state = found.state();
+					}
+					return found;
+				});
 			}));
+	}
+
+	private RegisterAcquirer.Promises checkEpoch(RegisterAcquirer.Promises promises) {
+		if (promises.epoch() > this.process.epoch()) {
+			throw new OutdatedEpochException(this.context.hubId(), id(), promises.epoch());
+		}
+		return promises;
 	}
 
 	/**
@@ -248,13 +252,12 @@ final class StateLease {
 	}
 
 	private CompletionStage<HolderSet> reacquire(StateCopy copy) {
-		long incarnation = this.process.incarnation();
 		return this.acquirer.prepare(id(), this.process).thenCompose((promises) -> {
 			StateCopy newest = promises.newest();
 			if (newest != null && newest.session() != this.session) {
 				throw new RegisterException(RegisterException.Reason.SUPERSEDED, "another instance has started");
 			}
-			return this.acquirer.install(promises, type(), promises.incarnationsWith(incarnation), true, copy);
+			return this.acquirer.install(promises, this.process, copy);
 		});
 	}
 

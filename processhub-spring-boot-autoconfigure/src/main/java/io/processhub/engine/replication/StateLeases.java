@@ -55,6 +55,8 @@ final class StateLeases {
 
 	private final RegisterAcquirer acquirer;
 
+	private final EpochRaiser epochs;
+
 	private final Fence fence;
 
 	private final Map<String, Entry> entries = new ConcurrentHashMap<>();
@@ -68,12 +70,13 @@ final class StateLeases {
 	private final RateLimitedLog warnings;
 
 	StateLeases(HubContext context, Registry registry, Nodes nodes, RegisterTable table, RegisterAcquirer acquirer,
-			Fence fence) {
+			EpochRaiser epochs, Fence fence) {
 		this.context = context;
 		this.registry = registry;
 		this.nodes = nodes;
 		this.table = table;
 		this.acquirer = acquirer;
+		this.epochs = epochs;
 		this.fence = fence;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 	}
@@ -90,7 +93,7 @@ final class StateLeases {
 		if (record == null) {
 			return CompletableFuture.failedStage(unavailable(id, "it was stopped"));
 		}
-		Entry entry = new Entry(newLease(record, activation.token()), new CompletableFuture<>());
+		Entry entry = new Entry(newLease(record, activation.epoch(), activation.token()), new CompletableFuture<>());
 		Entry before;
 		synchronized (this.entries) {
 			before = this.entries.get(id);
@@ -110,8 +113,8 @@ final class StateLeases {
 		return entry.acquired;
 	}
 
-	private StateLease newLease(ProcessRecord record, long token) {
-		return new StateLease(this.context, this.acquirer, record, token, this::superseded);
+	private StateLease newLease(ProcessRecord record, long epoch, long token) {
+		return new StateLease(this.context, this.acquirer, record.withAssignment(epoch, token), this::superseded);
 	}
 
 	private void attempt(Entry entry, Activation activation, long previousSession, int number) {
@@ -138,6 +141,10 @@ final class StateLeases {
 					boolean continued = previousSession != 0 && copy.session() == previousSession;
 					entry.acquired.complete((continued || copy.session() == 0) ? activation.withHandover(copy.state())
 							: activation.withLoadedState(copy.state()));
+				}
+				else if (FailureCode.unwrap(failure) instanceof OutdatedEpochException outdated) {
+					this.epochs.raiseAbove(outdated.higherEpoch(), activation);
+					entry.acquired.completeExceptionally(outdated);
 				}
 				else if (RegisterException.reasonOf(failure) == RegisterException.Reason.TRANSIENT) {
 					if (number == ATTEMPTS_BEFORE_WARNING) {
@@ -244,7 +251,7 @@ final class StateLeases {
 			// The instance has no lease, because it started before replication was
 			// enabled for its type. Create one now. Its first write succeeds only if no
 			// other instance has replicated a state for the process
-			Entry entry = new Entry(newLease(record, current.token()), new CompletableFuture<>());
+			Entry entry = new Entry(newLease(record, current.epoch(), current.token()), new CompletableFuture<>());
 			entry.activating = false;
 			if (this.entries.putIfAbsent(id, entry) == null && closeIfUnreplicated(id, entry)) {
 				return CompletableFuture.completedStage(null);

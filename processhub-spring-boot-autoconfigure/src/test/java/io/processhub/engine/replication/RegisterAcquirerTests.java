@@ -45,7 +45,7 @@ class RegisterAcquirerTests {
 			.willReturn(CompletableFuture.completedFuture(Map.of("holder", response)));
 		RegisterAcquirer.Promises promises = new RegisterAcquirer.Promises("a", 5,
 				new Responders(Map.of(), ListedMembers.NONE),
-				new HolderSet(4, "cart", List.of("owner", "holder"), List.of(1L)), newest.header(), "holder");
+				new HolderSet(4, "cart", List.of("owner", "holder"), List.of(1L), 1), newest.header(), "holder");
 		assertThat(this.acquirer.read(promises).toCompletableFuture().join().state()).containsExactly(2);
 	}
 

@@ -57,6 +57,11 @@ final class RegisterCluster implements AutoCloseable {
 	 */
 	final List<Long> removedIncarnations = new ArrayList<>();
 
+	/**
+	 * The assignments that nodes have requested from the directory.
+	 */
+	final List<SlotOperation.Assign> assignments = new ArrayList<>();
+
 	final DirectoryClient directory = mock(DirectoryClient.class,
 			withSettings().stubOnly().defaultAnswer(this::answerAsDirectory));
 
@@ -210,8 +215,14 @@ final class RegisterCluster implements AutoCloseable {
 
 	private Object answerAsDirectory(InvocationOnMock call) {
 		if (call.getMethod().getName().equals("change")) {
-			call.<List<SlotOperation.MarkRemoved>>getArgument(0)
-				.forEach((removal) -> this.removedIncarnations.add(removal.incarnation()));
+			for (SlotOperation operation : call.<List<SlotOperation>>getArgument(0)) {
+				if (operation instanceof SlotOperation.Assign assignment) {
+					this.assignments.add(assignment);
+				}
+				else {
+					this.removedIncarnations.add(((SlotOperation.MarkRemoved) operation).incarnation());
+				}
+			}
 			return CompletableFuture.completedStage(Map.of());
 		}
 		return CompletableFuture.completedStage(
@@ -238,7 +249,7 @@ final class RegisterCluster implements AutoCloseable {
 				return List.of();
 			}
 			frame.body().readString();
-			return frame.body().readAll(RegisterCommand::readFrom);
+			return RegisterCommand.readAll(frame.body());
 		}
 
 		@Override

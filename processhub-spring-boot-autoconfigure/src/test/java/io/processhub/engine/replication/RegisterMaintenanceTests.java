@@ -89,7 +89,7 @@ class RegisterMaintenanceTests extends AbstractRegisterTests {
 		List<Packet> writes = this.cluster.intercept((packet) -> packet.has(Kind.WRITE));
 		regroup(this.a, this.c);
 		assertThat(writes).isNotEmpty();
-		this.b.table.learn("other", new HolderSet(5, "list", List.of("x", "y"), List.of(1L)));
+		this.b.table.learn("other", new HolderSet(5, "list", List.of("x", "y"), List.of(1L), 1));
 		regroup(this.a, this.b, this.c);
 		assertThat(this.a.table.find("other")).isNotNull();
 	}
@@ -123,7 +123,7 @@ class RegisterMaintenanceTests extends AbstractRegisterTests {
 	@Test
 	void joiningNodeWaitsUntilItHasCopiedAllPagesOfHolderSets() {
 		form(3);
-		HolderSet set = new HolderSet(5, "list", List.of("x", "y"), List.of(1L));
+		HolderSet set = new HolderSet(5, "list", List.of("x", "y"), List.of(1L), 1);
 		IntStream.range(0, 10_500).forEach((number) -> this.a.table.learn("p" + number, set));
 		this.cluster.intercept((packet) -> packet.kind() == MessageKind.REGISTER_SYNC);
 		RegisterNode joining = restart(this.c);

@@ -160,15 +160,20 @@ final class RegisterNode implements Membership, Messaging, HubScheduler {
 	}
 
 	/**
-	 * Record a new assignment of the process in the registry of this node only.
+	 * Record a new assignment of the process in the registry of this node only. All such
+	 * assignments have the same epoch, so that any of them can acquire the register.
 	 */
 	Activation assign(String node, long incarnation) {
+		return assign(node, incarnation, 1);
+	}
+
+	Activation assign(String node, long incarnation, long epoch) {
 		StoredSpec spec = new StoredSpec(PROCESS, this.type.name(), null, RestartPolicy.PERMANENT, 1000, null,
 				Map.of());
-		long epoch = ++this.revision;
+		this.revision = Math.max(this.revision + 1, epoch);
 		long token = this.context.token();
-		this.registry.apply(RegistryChange
-			.of(new ProcessRecord(spec, node, incarnation, epoch, epoch, ProcessState.RUNNING, 0, token, null)));
+		this.registry.apply(RegistryChange.of(new ProcessRecord(spec, node, incarnation, epoch, this.revision,
+				ProcessState.RUNNING, 0, token, null)));
 		return new Activation(spec, this.type, epoch, token, null, Replica.FIRST, 0);
 	}
 

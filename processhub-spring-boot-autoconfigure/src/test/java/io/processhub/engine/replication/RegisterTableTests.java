@@ -77,7 +77,7 @@ class RegisterTableTests {
 
 	@Test
 	void holderSetOfATypeThatIsNotReplicatedIsRejected() {
-		assertThat(accepts(RegisterCommand.publish("a", new HolderSet(5, "other", List.of("n1"), List.of(1L)))))
+		assertThat(accepts(RegisterCommand.publish("a", new HolderSet(5, "other", List.of("n1"), List.of(1L), 1))))
 			.isFalse();
 		assertThat(this.table.find("a")).isNull();
 	}
@@ -94,8 +94,8 @@ class RegisterTableTests {
 	void termsCanBeSentWhateverTheClockShows(long start) {
 		RegisterCommand command = RegisterCommand.prepare("a", new RegisterTable(start, (type) -> true).nextTerm());
 		WireWriter writer = new WireWriter(32);
-		command.writeTo(writer);
-		assertThat(RegisterCommand.readFrom(new WireReader(writer.toByteArray()))).isEqualTo(command);
+		RegisterCommand.writeAll(writer, List.of(command));
+		assertThat(RegisterCommand.readAll(new WireReader(writer.toByteArray()))).containsExactly(command);
 	}
 
 	@Test
@@ -139,7 +139,7 @@ class RegisterTableTests {
 	}
 
 	private static HolderSet holders(long term) {
-		return new HolderSet(term, "cart", List.of("n1", "n2"), List.of(1L));
+		return new HolderSet(term, "cart", List.of("n1", "n2"), List.of(1L), 1);
 	}
 
 	private static StateCopy copy(long term, int sequence) {

@@ -38,7 +38,7 @@ class RepairBackoffTests {
 		for (long term = 1; term <= 2; term++) {
 			promise(term);
 			assertThat(this.backoff.defers(ID)).isTrue();
-			this.table.learn(ID, new HolderSet(term, "cart", List.of("a"), List.of(1L)));
+			this.table.learn(ID, new HolderSet(term, "cart", List.of("a"), List.of(1L), 1));
 			assertThat(this.backoff.defers(ID)).isFalse();
 			this.now.addAndGet(DELAY);
 		}
