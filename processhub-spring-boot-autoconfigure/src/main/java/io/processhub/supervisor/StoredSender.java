@@ -138,6 +138,14 @@ public final class StoredSender {
 		return this.commits.cancel(key, delayed, handled);
 	}
 
+	/**
+	 * Return a stage that completes when the changes included so far have been committed
+	 * or discarded.
+	 */
+	public CompletionStage<?> whenSettled() {
+		return this.commits.whenSettled();
+	}
+
 	public @Nullable HandlerJournal journal() {
 		return HandlerJournal.of(this.instance.cell());
 	}

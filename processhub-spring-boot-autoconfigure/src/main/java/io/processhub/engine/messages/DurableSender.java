@@ -52,6 +52,8 @@ public final class DurableSender {
 
 	private static final int MAX_NAME_LENGTH = 255;
 
+	private final DeferredCancellations deferred = new DeferredCancellations();
+
 	private final CallContext calls;
 
 	private final MessageTable table;
@@ -180,12 +182,16 @@ public final class DurableSender {
 		}
 		CallingProcesses callers = this.calls.supervisor().callers();
 		String sender = callers.currentProcess();
-		HeldWrite held = callers.holdIfAtomic(() -> this.writer.cancel(key, sender));
+		CompletableFuture<Void> carriedOut = new CompletableFuture<>();
+		HeldWrite held = callers.holdIfAtomic(
+				() -> carriedOut.isDone() ? CompletableFuture.completedStage(true) : this.writer.cancel(key, sender));
 		if (held == null) {
 			CompletionStage<Boolean> cancelled = afterEarlierWrites(key, () -> cancelAlone(messages, hub, key));
 			this.writer.orderAfter(key, cancelled);
 			return toFuture(cancelled);
 		}
+		this.deferred.add(held.processId(), key, held.written(), carriedOut);
+		carriedOut.thenRun(() -> held.delayedByKey().remove(key));
 		Boolean delayed = held.delayedByKey().put(key, false);
 		// Wait for the lookup, which the held writes could otherwise overtake
 		return CompletableFuture.completedFuture((delayed != null) ? delayed
@@ -211,9 +217,11 @@ public final class DurableSender {
 		return new CallFuture<Boolean>(this.calls).follow(result);
 	}
 
-	private static boolean cancelWithState(StoredSender process, WorkflowMessageStore messages, String hub,
-			String key) {
-		return process.cancel(key, () -> messages.findDelayed(hub, key), () -> messages.findHandled(hub, key));
+	private boolean cancelWithState(StoredSender process, WorkflowMessageStore messages, String hub, String key) {
+		boolean found = process.cancel(key, () -> messages.findDelayed(hub, key), () -> messages.findHandled(hub, key));
+		// The commit removes the old message by its id, and so cannot affect a new one
+		this.deferred.add(process.id(), key, process.whenSettled(), new CompletableFuture<>());
+		return found;
 	}
 
 	private @Nullable MessageTransaction joinTransaction(@Nullable StoredSender process) {
@@ -229,12 +237,16 @@ public final class DurableSender {
 		CallingProcesses callers = this.calls.supervisor().callers();
 		StoredSender process = callers.storedSender();
 		MessageTransaction transaction = joinTransaction(process);
+		String sender = callers.currentProcess();
 		if (transaction != null) {
 			Thread thread = Thread.currentThread();
-			CompletionStage<Boolean> committed = transaction.add(this.calls.hubId(), message);
+			CompletionStage<Boolean> committed = this.deferred.send(transaction, this.calls.hubId(), sender, message);
 			this.replacements.withdrawAfter(committed, replacement);
 			return follow(message, committed, "was not sent: its transaction was rolled back",
 					() -> Thread.currentThread() == thread, () -> Worker.waitForFuture(thread));
+		}
+		if (sender != null) {
+			this.deferred.onKeyReused(sender, message.key());
 		}
 		if (process != null) {
 			CompletionStage<Boolean> committed = options.isReplacing() ? process.includeReplacement(message)
@@ -245,7 +257,6 @@ public final class DurableSender {
 					() -> callers.isCurrentProcess(process.id()), process.blockedOn());
 		}
 		this.writer.checkCapacity(message);
-		String sender = callers.currentProcess();
 		Supplier<CompletionStage<Boolean>> write = () -> this.replacements
 			.withdrawAfter(this.writer.add(message, options.isReplacing(), sender), replacement);
 		HeldWrite held = callers.holdIfAtomic(write);

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -176,6 +177,15 @@ public final class StoreCommits {
 		synchronized (this.cell) {
 			return this.persistence.gate().lastSequence();
 		}
+	}
+
+	/**
+	 * Return a future that completes when the messages that are now pending have been
+	 * committed or discarded.
+	 */
+	public CompletableFuture<?> whenSettled() {
+		return CompletableFuture
+			.allOf(pending().stream().map(PendingMessage::committed).toArray(CompletableFuture[]::new));
 	}
 
 	List<PendingMessage> pending() {
