@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32;
 
 import io.processhub.ProcessState;
@@ -41,6 +42,8 @@ final class SlotTombstones {
 	 * start.
 	 */
 	static final long SUPERSEDING = 0x3C6EF372FE94F82BL;
+
+	private static final int STOPS_PER_ID = 8;
 
 	// No process id has one of these prefixes, because ids do not begin with a blank
 
@@ -77,8 +80,10 @@ final class SlotTombstones {
 			add(SUCCESSOR_STOPPED + stopped.process(), 0);
 		}
 		if (contains(stopped.process(), stopped.incarnation() ^ SUPERSEDING)) {
-			// Move the stop to the end, because it applies only to the markers before it
-			Tombstone stop = Tombstone.of(SUPERSEDING_STOPPED + stopped.process(), 0);
+			// A stop applies only to the markers before it. Prefer an unused tombstone,
+			// because a merge would move a used one back to its earlier position
+			List<Tombstone> stops = stopsOf(stopped.process());
+			Tombstone stop = stops.stream().filter((each) -> !contains(each)).findFirst().orElse(stops.get(0));
 			this.removed.removeIf(stop::matches);
 			add(stop);
 		}
@@ -105,8 +110,16 @@ final class SlotTombstones {
 			return false;
 		}
 		Tombstone marker = Tombstone.of(id, token ^ SUPERSEDED);
-		Tombstone stop = Tombstone.of(SUPERSEDING_STOPPED + id, 0);
-		return this.removed.stream().dropWhile((each) -> !marker.matches(each)).anyMatch(stop::matches);
+		List<Tombstone> stops = stopsOf(id);
+		return this.removed.stream()
+			.dropWhile((each) -> !marker.matches(each))
+			.anyMatch((each) -> stops.stream().anyMatch((stop) -> stop.matches(each)));
+	}
+
+	private static List<Tombstone> stopsOf(String id) {
+		return LongStream.range(0, STOPS_PER_ID)
+			.mapToObj((number) -> Tombstone.of(SUPERSEDING_STOPPED + id, number))
+			.toList();
 	}
 
 	private void add(Tombstone removal) {
@@ -124,7 +137,10 @@ final class SlotTombstones {
 	}
 
 	boolean contains(String id, long incarnation) {
-		Tombstone tombstone = Tombstone.of(id, incarnation);
+		return contains(Tombstone.of(id, incarnation));
+	}
+
+	private boolean contains(Tombstone tombstone) {
 		return this.removed.contains(tombstone)
 				|| this.removed.contains(new Tombstone(tombstone.digest(), Tombstone.ANY_ID));
 	}

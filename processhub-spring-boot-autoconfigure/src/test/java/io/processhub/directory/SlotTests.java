@@ -142,7 +142,8 @@ class SlotTests {
 		change(stoppedAgain ? new SlotOperation.Remove("a", 0) : new SlotOperation.Abandon("a", read("a").epoch()));
 		assertThat(change(claim("a", "n1", 7)).done()).isFalse();
 		this.slot.merge(isolated);
-		assertThat(find("a") == null).isEqualTo(stoppedAgain);
+		this.slot.merge(isolated);
+		assertThat(find("a") == null).as("after a repeated merge").isEqualTo(stoppedAgain);
 	}
 
 	@Test
