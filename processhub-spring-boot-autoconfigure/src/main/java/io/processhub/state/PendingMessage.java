@@ -7,6 +7,8 @@ package io.processhub.state;
 
 import java.util.concurrent.CompletableFuture;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.store.MessageChange;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
@@ -31,6 +33,8 @@ public final class PendingMessage {
 	private boolean optional;
 
 	private boolean replacement;
+
+	private @Nullable String cancelledKey;
 
 	public PendingMessage(MessageChange change) {
 		this(change, change instanceof NewMessage);
@@ -85,6 +89,19 @@ public final class PendingMessage {
 		return this.replacement;
 	}
 
+	/**
+	 * Create the removal of the message that holds a key.
+	 */
+	public static PendingMessage cancellation(MessageChange removal, String key) {
+		PendingMessage message = new PendingMessage(removal, true);
+		message.cancelledKey = key;
+		return message;
+	}
+
+	public boolean cancels(String key) {
+		return !this.cancelled && key.equals(this.cancelledKey);
+	}
+
 	public boolean isJournalEntry() {
 		return this.change instanceof NewMessage message && message.isJournalEntry();
 	}
@@ -98,8 +115,7 @@ public final class PendingMessage {
 	}
 
 	/**
-	 * Set whether the message has been cancelled, in which case further snapshots do not
-	 * insert it.
+	 * Set whether the change has been cancelled, in which case further snapshots omit it.
 	 */
 	public void setCancelled(boolean cancelled) {
 		this.cancelled = cancelled;

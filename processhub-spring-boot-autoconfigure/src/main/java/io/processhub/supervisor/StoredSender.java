@@ -138,12 +138,8 @@ public final class StoredSender {
 		return this.commits.cancel(key, delayed, handled);
 	}
 
-	/**
-	 * Return a stage that completes when the changes included so far have been committed
-	 * or discarded.
-	 */
-	public CompletionStage<?> whenSettled() {
-		return this.commits.whenSettled();
+	public @Nullable PendingMessage pendingCancellation(String key) {
+		return this.commits.pendingCancellation(key);
 	}
 
 	public @Nullable HandlerJournal journal() {

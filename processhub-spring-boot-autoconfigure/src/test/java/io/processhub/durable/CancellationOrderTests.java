@@ -25,8 +25,6 @@ import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
 import io.processhub.ProcessHubOperations;
 import io.processhub.SendOptions;
-import io.processhub.annotation.HubProcess;
-import io.processhub.process.ProcessContext;
 import io.processhub.store.ProcessStore;
 import io.processhub.test.InMemoryProcessStore;
 import io.processhub.testing.transaction.DatabaseCluster;
@@ -95,47 +93,9 @@ class CancellationOrderTests {
 		assertThat(this.hub.client(Journal.class, "stored-a").entries()).containsExactly("kept");
 	}
 
-	@ParameterizedTest(name = "sender: {0}, in memory: {1}")
-	@CsvSource({ "stored-sender, true", "stored-sender, false", "atomic-sender, true", "atomic-sender, false" })
-	void messageOfATransactionFollowsAnEarlierCancellationOfItsHandler(String sender, boolean inMemory)
-			throws IOException {
-		start(inMemory);
-		cancelAndSendInTransactions(sender, "stored-committed", true);
-		cancelAndSendInTransactions(sender, "stored-undone", false);
-		cancelAndSendInTransactions(sender, "stored-retried", false, true);
-		cancelAndSendInTransactions(sender, "stored-duplicate", true, true);
-		deliverDelayedMessages();
-		assertThat(this.hub.client(Journal.class, "stored-committed").entries()).containsExactly("transaction 0");
-		assertThat(this.hub.client(Journal.class, "stored-undone").entries()).isEmpty();
-		assertThat(this.hub.client(Journal.class, "stored-retried").entries()).containsExactly("transaction 1");
-		assertThat(this.hub.client(Journal.class, "stored-duplicate").entries()).containsExactly("transaction 0");
-	}
-
-	/**
-	 * Let a handler cancel a delayed message, and then reuse its key in transactions.
-	 * @param commits whether each transaction commits
-	 */
-	private void cancelAndSendInTransactions(String sender, String id, boolean... commits) {
-		SendOptions options = Step.SEND_DELAYED.options(id);
-		this.hub.send(id, "old", options).join();
-		this.cluster.bean(Journal.Script.class).on("run", (context) -> {
-			assertThat(this.hub.cancelMessage(id).join()).isTrue();
-			for (int i = 0; i < commits.length; i++) {
-				int number = i;
-				this.cluster.bean(TransactionTemplate.class).executeWithoutResult((status) -> {
-					this.hub.send(id, "transaction " + number, options);
-					if (!commits[number]) {
-						status.setRollbackOnly();
-					}
-				});
-			}
-		});
-		this.hub.call(sender, "run").join();
-	}
-
 	private void start(boolean inMemory) throws IOException {
 		this.cluster = new DatabaseCluster(TransactionSetup.H2_JDBC, 1, (node) -> {
-			node.register(MessageTransactionTests.Application.class, AtomicJournal.class);
+			node.register(MessageTransactionTests.Application.class);
 			if (inMemory) {
 				node.registerBean(ProcessStore.class, () -> new InMemoryProcessStore());
 			}
@@ -210,15 +170,6 @@ class CancellationOrderTests {
 
 	private List<MessageInfo> messages(MessageStatus status) {
 		return this.hub.messages(MessageQuery.of(status)).join().items();
-	}
-
-	@HubProcess(value = "atomic", onDemand = "atomic-*", atomic = true)
-	static class AtomicJournal extends Journal.Base {
-
-		AtomicJournal(Journal.Script script, ProcessContext context) {
-			super(script, context);
-		}
-
 	}
 
 	private enum Key {

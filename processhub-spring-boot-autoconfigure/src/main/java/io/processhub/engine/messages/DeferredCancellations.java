@@ -6,9 +6,9 @@
 package io.processhub.engine.messages;
 
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,30 +23,47 @@ import io.processhub.store.NewMessage;
  */
 final class DeferredCancellations {
 
-	private final Map<SenderKey, Cancellation> cancellations = new ConcurrentHashMap<>();
+	/**
+	 * The last deferred write of each key.
+	 */
+	private final Map<SenderKey, Write> writes = new ConcurrentHashMap<>();
 
 	/**
 	 * Record a cancellation.
 	 * @param ended completes when the cancellation has been committed or discarded
-	 * @param carriedOut is completed if a transaction has committed the cancellation
+	 * @param skipped receives {@code true} when a transaction carries out the
+	 * cancellation instead, and {@code false} if that transaction does not commit
 	 */
-	void add(String sender, String key, CompletionStage<?> ended, CompletableFuture<Void> carriedOut) {
-		register(new SenderKey(sender, key), new Cancellation(ended, carriedOut));
-	}
-
-	private void register(SenderKey key, Cancellation cancellation) {
-		this.cancellations.put(key, cancellation);
-		cancellation.ended().whenComplete((result, failure) -> this.cancellations.remove(key, cancellation));
+	void onCancellation(String sender, String key, CompletionStage<?> ended, Consumer<Boolean> skipped) {
+		append(new SenderKey(sender, key), new Write(true, ended, skipped));
 	}
 
 	/**
-	 * Record that a process has reused a key outside a transaction. That message already
-	 * follows the cancellation, and must not be cancelled by a later transaction.
+	 * Record a held message that a later cancellation would delete, so that a transaction
+	 * skips both.
 	 */
-	void onKeyReused(String sender, @Nullable String key) {
+	void onDelayedMessage(String sender, String key, CompletionStage<?> ended, Consumer<Boolean> skipped) {
+		append(new SenderKey(sender, key), new Write(false, ended, skipped));
+	}
+
+	/**
+	 * Record any other message that reuses a key outside a transaction. That message
+	 * already follows the cancellation, and must not be cancelled by a later transaction.
+	 */
+	void onOtherMessage(String sender, @Nullable String key) {
 		if (key != null) {
-			this.cancellations.remove(new SenderKey(sender, key));
+			this.writes.remove(new SenderKey(sender, key));
 		}
+	}
+
+	private void append(SenderKey key, Write write) {
+		Write earlier = this.writes.get(key);
+		register(key, (earlier != null) ? write.after(earlier) : write);
+	}
+
+	private void register(SenderKey key, Write write) {
+		this.writes.put(key, write);
+		write.ended().whenComplete((result, failure) -> this.writes.remove(key, write));
 	}
 
 	/**
@@ -61,18 +78,17 @@ final class DeferredCancellations {
 			return transaction.add(hub, message);
 		}
 		SenderKey senderKey = new SenderKey(sender, key);
-		Cancellation earlier = this.cancellations.get(senderKey);
-		if (earlier == null) {
+		Write earlier = this.writes.get(senderKey);
+		if (earlier == null || !earlier.cancellation()) {
 			return transaction.add(hub, message);
 		}
 		transaction.cancel(hub, key);
 		CompletionStage<Boolean> committed = transaction.add(hub, message);
-		this.cancellations.remove(senderKey, earlier);
+		this.writes.remove(senderKey, earlier);
+		earlier.skipped().accept(true);
 		return committed.whenComplete((done, failure) -> {
-			if (failure == null && done) {
-				earlier.carriedOut().complete(null);
-			}
-			else {
+			if (failure != null || !done) {
+				earlier.skipped().accept(false);
 				register(senderKey, earlier);
 			}
 		});
@@ -81,7 +97,12 @@ final class DeferredCancellations {
 	private record SenderKey(String sender, String key) {
 	}
 
-	private record Cancellation(CompletionStage<?> ended, CompletableFuture<Void> carriedOut) {
+	private record Write(boolean cancellation, CompletionStage<?> ended, Consumer<Boolean> skipped) {
+
+		Write after(Write earlier) {
+			return new Write(this.cancellation, this.ended, earlier.skipped.andThen(this.skipped));
+		}
+
 	}
 
 }

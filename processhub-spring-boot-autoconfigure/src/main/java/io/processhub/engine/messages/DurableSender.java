@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,6 +31,7 @@ import io.processhub.logging.ErrorText;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
 import io.processhub.propagation.Propagation;
+import io.processhub.state.PendingMessage;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
@@ -182,16 +184,17 @@ public final class DurableSender {
 		}
 		CallingProcesses callers = this.calls.supervisor().callers();
 		String sender = callers.currentProcess();
-		CompletableFuture<Void> carriedOut = new CompletableFuture<>();
-		HeldWrite held = callers.holdIfAtomic(
-				() -> carriedOut.isDone() ? CompletableFuture.completedStage(true) : this.writer.cancel(key, sender));
+		AtomicBoolean skipped = new AtomicBoolean();
+		HeldWrite held = callers.holdIfAtomic(unless(skipped, () -> this.writer.cancel(key, sender)));
 		if (held == null) {
 			CompletionStage<Boolean> cancelled = afterEarlierWrites(key, () -> cancelAlone(messages, hub, key));
 			this.writer.orderAfter(key, cancelled);
 			return toFuture(cancelled);
 		}
-		this.deferred.add(held.processId(), key, held.written(), carriedOut);
-		carriedOut.thenRun(() -> held.delayedByKey().remove(key));
+		this.deferred.onCancellation(held.processId(), key, held.written(), (skip) -> {
+			skipped.set(skip);
+			held.delayedByKey().compute(key, (same, before) -> skip ? null : Boolean.FALSE);
+		});
 		Boolean delayed = held.delayedByKey().put(key, false);
 		// Wait for the lookup, which the held writes could otherwise overtake
 		return CompletableFuture.completedFuture((delayed != null) ? delayed
@@ -219,8 +222,10 @@ public final class DurableSender {
 
 	private boolean cancelWithState(StoredSender process, WorkflowMessageStore messages, String hub, String key) {
 		boolean found = process.cancel(key, () -> messages.findDelayed(hub, key), () -> messages.findHandled(hub, key));
-		// The commit removes the old message by its id, and so cannot affect a new one
-		this.deferred.add(process.id(), key, process.whenSettled(), new CompletableFuture<>());
+		PendingMessage removal = process.pendingCancellation(key);
+		if (removal != null) {
+			this.deferred.onCancellation(process.id(), key, removal.committed(), removal::setCancelled);
+		}
 		return found;
 	}
 
@@ -245,10 +250,8 @@ public final class DurableSender {
 			return follow(message, committed, "was not sent: its transaction was rolled back",
 					() -> Thread.currentThread() == thread, () -> Worker.waitForFuture(thread));
 		}
-		if (sender != null) {
-			this.deferred.onKeyReused(sender, message.key());
-		}
 		if (process != null) {
+			this.deferred.onOtherMessage(process.id(), message.key());
 			CompletionStage<Boolean> committed = options.isReplacing() ? process.includeReplacement(message)
 					: process.include(message);
 			this.replacements.withdrawAfter(committed, replacement);
@@ -259,11 +262,10 @@ public final class DurableSender {
 		this.writer.checkCapacity(message);
 		Supplier<CompletionStage<Boolean>> write = () -> this.replacements
 			.withdrawAfter(this.writer.add(message, options.isReplacing(), sender), replacement);
-		HeldWrite held = callers.holdIfAtomic(write);
+		AtomicBoolean skipped = new AtomicBoolean();
+		HeldWrite held = callers.holdIfAtomic(unless(skipped, write));
 		if (held != null) {
-			if (message.key() != null && (message.dueAt() != null || options.isReplacing())) {
-				held.delayedByKey().put(message.key(), message.dueAt() != null);
-			}
+			recordKey(held, message, options, skipped);
 			return follow(message, held.written(),
 					"was not sent: its handler has failed, or the process store has not accepted it",
 					() -> callers.isCurrentProcess(held.processId()), held.blockedOn());
@@ -271,6 +273,24 @@ public final class DurableSender {
 		return follow(message, write.get(),
 				"was not sent: the process store rejected it or is unavailable. See the log for details", () -> false,
 				null);
+	}
+
+	private void recordKey(HeldWrite held, NewMessage message, SendOptions options, AtomicBoolean skipped) {
+		String key = message.key();
+		if (key != null && message.dueAt() != null) {
+			held.delayedByKey().put(key, true);
+			this.deferred.onDelayedMessage(held.processId(), key, held.written(), skipped::set);
+			return;
+		}
+		if (key != null && options.isReplacing()) {
+			held.delayedByKey().put(key, false);
+		}
+		this.deferred.onOtherMessage(held.processId(), key);
+	}
+
+	private static Supplier<CompletionStage<Boolean>> unless(AtomicBoolean skipped,
+			Supplier<CompletionStage<Boolean>> write) {
+		return () -> skipped.get() ? CompletableFuture.completedStage(true) : write.get();
 	}
 
 	/**

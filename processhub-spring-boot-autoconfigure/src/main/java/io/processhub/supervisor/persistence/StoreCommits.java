@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -150,7 +149,8 @@ public final class StoreCommits {
 		Optional<Long> delayedId = delayed.get();
 		Optional<HandledMessage> removal = delayedId.or(handled)
 			.map((id) -> new HandledMessage(id, null))
-			.filter((change) -> pending().stream().map(PendingMessage::change).noneMatch(change::equals));
+			.filter((change) -> pending().stream()
+				.noneMatch((message) -> !message.isCancelled() && change.equals(message.change())));
 		List<PendingMessage> unwritten = pending().stream()
 			.filter((message) -> !message.isCancelled() && message.change() instanceof NewMessage sent
 					&& key.equals(sent.key()))
@@ -165,7 +165,7 @@ public final class StoreCommits {
 		if (holder != null && holder.dueAt() == null) {
 			return false;
 		}
-		removal.ifPresent((change) -> include(new PendingMessage(change, true)));
+		removal.ifPresent((change) -> include(PendingMessage.cancellation(change, key)));
 		unwritten.forEach((message) -> message.setCancelled(true));
 		return holder != null || (removal.isPresent() && delayedId.isPresent());
 	}
@@ -180,12 +180,11 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Return a future that completes when the messages that are now pending have been
-	 * committed or discarded.
+	 * Return the removal that a cancellation of a key has added to the next commit, if
+	 * any.
 	 */
-	public CompletableFuture<?> whenSettled() {
-		return CompletableFuture
-			.allOf(pending().stream().map(PendingMessage::committed).toArray(CompletableFuture[]::new));
+	public @Nullable PendingMessage pendingCancellation(String key) {
+		return pending().stream().filter((message) -> message.cancels(key)).findFirst().orElse(null);
 	}
 
 	List<PendingMessage> pending() {

@@ -1,0 +1,139 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.durable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.Parameter;
+
+import org.springframework.transaction.support.TransactionTemplate;
+
+import io.processhub.MessageInfo;
+import io.processhub.MessageQuery;
+import io.processhub.MessageStatus;
+import io.processhub.ProcessHubOperations;
+import io.processhub.SendOptions;
+import io.processhub.annotation.HubProcess;
+import io.processhub.process.ProcessContext;
+import io.processhub.testing.transaction.DatabaseCluster;
+import io.processhub.testing.transaction.EmbeddedSetups;
+import io.processhub.testing.transaction.ExtendedSetups;
+import io.processhub.testing.transaction.ServerSetups;
+import io.processhub.testing.transaction.TransactionSetup;
+
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
+/**
+ * Tests for handlers that cancel a delayed message outside a transaction, and then reuse
+ * its key inside one.
+ */
+@Tag("integration")
+class DeferredCancellationTests {
+
+	@Nested
+	@EmbeddedSetups
+	class Embedded extends Cases {
+
+	}
+
+	@Nested
+	@ServerSetups
+	class OnServers extends Cases {
+
+	}
+
+	@Nested
+	@ExtendedSetups
+	class Extended extends Cases {
+
+	}
+
+	@Timeout(120)
+	@SuppressWarnings("NullAway.Init")
+	abstract static class Cases {
+
+		/**
+		 * The steps of a handler, and the positions of the steps whose messages must
+		 * remain. The steps "commit" and "rollback" send a message in a transaction, and
+		 * "send" sends one outside.
+		 */
+		private static final Map<String, List<Integer>> SCRIPTS = Map.of("cancel-commit", List.of(1), "cancel-rollback",
+				List.of(), "cancel-rollback-commit", List.of(2), "cancel-commit-commit", List.of(1),
+				"cancel-cancel-commit", List.of(2), "cancel-commit-cancel", List.of(), "cancel-send-commit", List.of(1),
+				"cancel-send-cancel-commit", List.of(3), "send-cancel-commit", List.of(2));
+
+		@Parameter
+		private TransactionSetup setup;
+
+		private DatabaseCluster cluster;
+
+		@Test
+		void stepsTakeEffectInTheirOrder() throws IOException {
+			try (DatabaseCluster started = new DatabaseCluster(this.setup, 1,
+					(node) -> node.register(MessageTransactionTests.Application.class, AtomicJournal.class))) {
+				this.cluster = started;
+				assertSoftly((softly) -> List.of("stored-sender", "atomic-sender")
+					.forEach((sender) -> SCRIPTS.forEach((script, remaining) -> softly.assertThat(run(sender, script))
+						.as("%s of %s", script, sender)
+						.isEqualTo(remaining.stream().map((step) -> "stored-" + step).toList()))));
+			}
+		}
+
+		/**
+		 * Run a script whose steps each send their message to a process of their own.
+		 * @return the recipients of the remaining messages
+		 */
+		private List<String> run(String sender, String script) {
+			ProcessHubOperations hub = this.cluster.bean(ProcessHubOperations.class);
+			String key = sender + script;
+			SendOptions options = SendOptions.durable().key(key).after(Duration.ofHours(1));
+			hub.send("stored-old", "message", options).join();
+			this.cluster.bean(Journal.Script.class).on("run", (context) -> {
+				String[] steps = script.split("-");
+				for (int i = 0; i < steps.length; i++) {
+					String recipient = "stored-" + i;
+					switch (steps[i]) {
+						case "cancel" -> hub.cancelMessage(key).join();
+						case "send" -> hub.send(recipient, "message", options);
+						default ->
+							inTransaction(steps[i].equals("commit"), () -> hub.send(recipient, "message", options));
+					}
+				}
+			});
+			hub.call(sender, "run").join();
+			List<MessageInfo> remaining = hub.messages(MessageQuery.of(MessageStatus.DELAYED)).join().items();
+			hub.cancelMessage(key).join();
+			return remaining.stream().map(MessageInfo::processId).toList();
+		}
+
+		private void inTransaction(boolean commit, Runnable action) {
+			this.cluster.bean(TransactionTemplate.class).executeWithoutResult((status) -> {
+				action.run();
+				if (!commit) {
+					status.setRollbackOnly();
+				}
+			});
+		}
+
+	}
+
+	@HubProcess(value = "atomic", onDemand = "atomic-*", atomic = true)
+	static class AtomicJournal extends Journal.Base {
+
+		AtomicJournal(Journal.Script script, ProcessContext context) {
+			super(script, context);
+		}
+
+	}
+
+}
