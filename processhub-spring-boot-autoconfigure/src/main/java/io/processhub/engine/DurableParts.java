@@ -38,6 +38,7 @@ import io.processhub.engine.messages.WorkflowMessages;
 import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.routing.ProcessCreator;
 import io.processhub.engine.rows.StoreRequests;
+import io.processhub.engine.rows.UnfinishedStops;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.tasks.TaskCluster;
@@ -91,8 +92,9 @@ final class DurableParts {
 				new DeadLetterService(context, table, backlog, () -> hub.nodes.cluster().quorum(), groups::forget),
 				notifier, new RequestSender(context, sender, messages, notifier), tasks,
 				new UnhandledMessageCheck(context, hub.registry, messages),
-				new ProcessEraser(messages, writer, hub.commands, specs, hub.journalCleaner), absent, deletions,
-				lostRuns);
+				new ProcessEraser(messages, writer, hub.commands, specs, hub.journalCleaner,
+						new UnfinishedStops(context, hub.rowLookup, hub.stored)),
+				absent, deletions, lostRuns);
 	}
 
 }

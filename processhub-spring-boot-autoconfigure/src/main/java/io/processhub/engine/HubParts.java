@@ -330,6 +330,8 @@ final class HubParts {
 
 	final JournalCleaner journalCleaner;
 
+	final OrphanedRowLookup rowLookup;
+
 	final StaticProcessCheck staticProcesses;
 
 	final @Nullable DurableMessages durable;
@@ -407,7 +409,7 @@ final class HubParts {
 		ProjectedRows projected = new ProjectedRows(this.context, (store != null) ? store.store() : null,
 				ports.continuations(), listener);
 		this.reprojections = () -> new Reprojection(this.context, readiness, projected, codec);
-		StoreRequests requests = new StoreRequests(this.context, this.store, types.values(), projected);
+		StoreRequests requests = new StoreRequests(this.context, readiness, this.store, types.values(), projected);
 		this.sleeping = new PassivatedProcesses(this.context, types, requests);
 		this.presence = new ProcessPresence(this.context, this.registry, this.synchronizer, this.sleeping);
 		StateTranscoder states = new StateTranscoder(codec);
@@ -421,10 +423,10 @@ final class HubParts {
 				(id, epoch) -> rowFence.stop(id, epoch, StopReason.FENCED));
 		this.orphanedRows = new OrphanedRowRecovery(this.context, this.registry, this.synchronizer, this.nodes,
 				readiness, this.trigger, requests, this.lost, this.directory, this.superseded);
-		OrphanedRowLookup rowLookup = new OrphanedRowLookup(this.context, this.registry, this.directory, requests,
+		this.rowLookup = new OrphanedRowLookup(this.context, this.registry, this.directory, requests,
 				this.orphanedRows);
 		this.absence = new AbsenceCheck(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
-				this.requests, readiness, rowLookup::findRunning);
+				this.requests, readiness, this.rowLookup::findRunning);
 		this.registryCatchUp = new RegistryCatchUp(this.registry, this.synchronizer, this.nodes, ports.membership(),
 				this.requests);
 		this.remoteSender = new RemoteMessageSender(this.context, ports.membership(), ports.messaging(), payloads,

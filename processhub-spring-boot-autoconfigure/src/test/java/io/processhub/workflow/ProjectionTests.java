@@ -19,6 +19,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
+import io.processhub.ProcessNotFoundException;
 import io.processhub.StopOptions;
 import io.processhub.StopResult;
 import io.processhub.directory.Slots;
@@ -95,6 +96,38 @@ class ProjectionTests extends AbstractWorkflowTests {
 		IntStream.range(0, 2).forEach((i) -> advance(20));
 		assertThat(isStored(ID)).isFalse();
 		assertThat(this.rows.byId).isEmpty();
+	}
+
+	@Test
+	void repeatedErasureDoesNotReportAProcessAsMissingWhileItsStateIsStored() {
+		this.hub.call(ID, "a").join();
+		this.steps.on("remove " + ID, throwing(new Declined()));
+		assertThat(erase().errors()).singleElement().asString().contains("Declined");
+		assertThat(erase().errors()).singleElement().asString().contains("Declined");
+		this.steps.clear();
+		assertThat(erase().orThrow().stopped()).containsExactly(ID);
+		assertThat(isStored(ID)).isFalse();
+		assertThat(this.rows.byId).isEmpty();
+		assertThatThrownBy(() -> erase().orThrow()).isInstanceOf(ProcessNotFoundException.class);
+	}
+
+	@Test
+	void failedRemovalIsNotRetriedAfterTheHubHasBeenReset() {
+		String[] ids = IntStream.range(0, 20).mapToObj((i) -> "listed-" + i).toArray(String[]::new);
+		for (String id : ids) {
+			this.hub.call(id, "before").join();
+			this.steps.on("remove " + id, throwing(new Declined()));
+		}
+		assertThat(this.hub.stop(ids).join().errors()).hasSameSizeAs(ids);
+		this.steps.clear();
+		this.tester.reset();
+		Stream.of(ids).forEach((id) -> this.hub.call(id, "after").join());
+		IntStream.range(0, 2).forEach((i) -> advance(20));
+		assertThat(ids).allSatisfy((id) -> assertThat(log(id)).containsExactly("after"));
+	}
+
+	private StopResult erase() {
+		return this.hub.stop(List.of(ID), StopOptions.defaults().withErase(true)).join();
 	}
 
 	@Test

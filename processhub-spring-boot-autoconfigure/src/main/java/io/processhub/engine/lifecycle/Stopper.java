@@ -42,6 +42,7 @@ import io.processhub.engine.routing.DeliveryErrors;
 import io.processhub.engine.rows.PassivatedProcesses;
 import io.processhub.engine.rows.StoredProcesses;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.StopResults;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Nodes;
 import io.processhub.registry.Registry;
@@ -156,7 +157,7 @@ public final class Stopper {
 	 * passivated.
 	 */
 	private CompletionStage<StopResult> stopPassivated(StopResult result, long deadline) {
-		List<String> missing = notFound(result);
+		List<String> missing = StopResults.notFound(result);
 		if (missing.isEmpty() || !this.sleeping.isEnabled()) {
 			return CompletableFuture.completedStage(result);
 		}
@@ -171,8 +172,8 @@ public final class Stopper {
 				CompletionStage<StopResult> activated = left.isEmpty()
 						? CompletableFuture.completedStage(new StopResult(result.hub(), Set.of(), List.of()))
 						: stopActive(left, deadline);
-				return activated
-					.thenApply((again) -> replaceErrors(replaceErrors(result, missing, removed), left, again));
+				return activated.thenApply((again) -> StopResults
+					.replaceErrors(StopResults.replaceErrors(result, missing, removed), left, again));
 			});
 	}
 
@@ -182,7 +183,7 @@ public final class Stopper {
 	 * the record of a process that another node or the store still knows.
 	 */
 	private CompletionStage<StopResult> stopUnrecorded(StopResult result, long deadline) {
-		List<String> missing = notFound(result);
+		List<String> missing = StopResults.notFound(result);
 		if (missing.isEmpty()) {
 			return CompletableFuture.completedStage(result);
 		}
@@ -192,33 +193,12 @@ public final class Stopper {
 		return this.absence.awaitAbsent(missing, until).thenCompose((absent) -> {
 			List<String> found = missing.stream().filter((id) -> !absent.contains(id)).toList();
 			return found.isEmpty() ? CompletableFuture.completedStage(result)
-					: stopActive(found, until).thenApply((again) -> replaceErrors(result, found, again));
+					: stopActive(found, until).thenApply((again) -> StopResults.replaceErrors(result, found, again));
 		}).exceptionally((failure) -> {
 			String text = String.valueOf(FailureCode.unwrap(failure).getMessage());
-			return replaceErrors(result, missing, new StopResult(result.hub(), Set.of(),
+			return StopResults.replaceErrors(result, missing, new StopResult(result.hub(), Set.of(),
 					missing.stream().map((id) -> new ProcessError(id, null, Reason.UNAVAILABLE, text)).toList()));
 		});
-	}
-
-	private static List<String> notFound(StopResult result) {
-		return result.errors()
-			.stream()
-			.filter((error) -> error.reason() == Reason.NOT_FOUND)
-			.map(ProcessError::id)
-			.toList();
-	}
-
-	/**
-	 * Replace the errors of some processes with the result of a second attempt.
-	 */
-	private static StopResult replaceErrors(StopResult first, List<String> ids, StopResult second) {
-		Set<String> repeated = Set.copyOf(ids);
-		Set<String> stopped = new LinkedHashSet<>(first.stopped());
-		stopped.addAll(second.stopped());
-		List<ProcessError> errors = new ArrayList<>(first.errors());
-		errors.removeIf((error) -> repeated.contains(error.id()));
-		errors.addAll(second.errors());
-		return new StopResult(first.hub(), stopped, errors);
 	}
 
 	/**

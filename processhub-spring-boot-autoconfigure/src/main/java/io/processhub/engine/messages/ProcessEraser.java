@@ -21,6 +21,7 @@ import io.processhub.StopResult;
 import io.processhub.engine.lifecycle.ProcessCommands;
 import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.rows.JournalCleaner;
+import io.processhub.engine.rows.UnfinishedStops;
 import io.processhub.engine.support.StopResults;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.WorkflowMessageStore;
@@ -54,13 +55,16 @@ public final class ProcessEraser {
 
 	private final JournalCleaner journals;
 
+	private final UnfinishedStops unfinished;
+
 	public ProcessEraser(WorkflowMessages messages, MessageWriter writer, ProcessCommands commands, SpecReader specs,
-			JournalCleaner journals) {
+			JournalCleaner journals, UnfinishedStops unfinished) {
 		this.messages = messages;
 		this.writer = writer;
 		this.commands = commands;
 		this.specs = specs;
 		this.journals = journals;
+		this.unfinished = unfinished;
 	}
 
 	public CompletionStage<StopResult> erase(Collection<String> processIds, StopOptions options) {
@@ -90,6 +94,7 @@ public final class ProcessEraser {
 
 	private CompletionStage<StopResult> stop(WorkflowMessageStore workflows, List<String> ids, StopOptions options) {
 		return this.commands.stop(ids, options)
+			.thenCompose(this.unfinished::finish)
 			.thenCompose((result) -> deleteMessages(ids, WAIT).thenCompose((deleted) -> this.journals.erase(ids))
 				.thenCompose((deleted) -> this.messages.table().queryForCaller((store, hub) -> {
 					workflows.forgetKeys(hub, ids);

@@ -61,18 +61,28 @@ public final class OrphanedRowLookup {
 		if (!this.store.isResponsive()) {
 			return CompletableFuture.failedStage(new IllegalStateException("The process store does not respond"));
 		}
-		return this.store.attempt((store) -> store.runningEpochs(this.context.hubId(), ids))
-			.thenCompose((epochs) -> epochs.isEmpty() ? CompletableFuture.completedStage(List.of())
-					: findOrphans(epochs.keySet()));
-	}
-
-	private CompletionStage<List<String>> findOrphans(Set<String> ids) {
-		TreeSet<Integer> slots = new TreeSet<>(ids.stream().map(Slots::of).toList());
-		return this.recovery.findRows(slots, (row) -> ids.contains(row.id()), new ArrayList<>())
+		return runningRows(ids)
 			.thenCompose((rows) -> notStopped(this.recovery.recoverable(rows)).thenApply((orphans) -> {
 				recover(rows, Set.copyOf(orphans));
 				return orphans;
 			}));
+	}
+
+	/**
+	 * Find those of the given processes whose row is marked as running although they have
+	 * a tombstone.
+	 * @return completes with records that are made from the rows
+	 */
+	CompletionStage<List<ProcessRecord>> findStopped(List<String> ids) {
+		return runningRows(ids).thenApply((rows) -> rows.stream().flatMap(this.recovery::read).toList())
+			.thenCompose((records) -> notStopped(records)
+				.thenApply((live) -> records.stream().filter((record) -> !live.contains(record.id())).toList()));
+	}
+
+	private CompletionStage<List<StoredProcess>> runningRows(List<String> ids) {
+		return this.store.attempt((store) -> store.runningEpochs(this.context.hubId(), ids).keySet())
+			.thenCompose((running) -> this.recovery.findRows(new TreeSet<>(running.stream().map(Slots::of).toList()),
+					(row) -> running.contains(row.id()), new ArrayList<>()));
 	}
 
 	/**

@@ -257,7 +257,7 @@ public final class OrphanedRowRecovery {
 		return rows.stream().flatMap(this::read).filter(this::isStoredEverywhere).toList();
 	}
 
-	private Stream<ProcessRecord> read(StoredProcess row) {
+	Stream<ProcessRecord> read(StoredProcess row) {
 		try {
 			return Stream.of(this.restorer.record(row));
 		}

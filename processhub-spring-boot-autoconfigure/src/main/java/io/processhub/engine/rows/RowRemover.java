@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.database.BatchPart;
 import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.StopResults;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.RemoveRequest;
@@ -34,6 +36,8 @@ final class RowRemover implements RowForwarder.Write {
 
 	private final HubContext context;
 
+	private final NodeReadiness readiness;
+
 	private final StoreRequests requests;
 
 	private final ProjectedRows projected;
@@ -43,8 +47,14 @@ final class RowRemover implements RowForwarder.Write {
 	 */
 	private final Map<String, Integer> removals = new ConcurrentHashMap<>();
 
-	RowRemover(HubContext context, StoreRequests requests, ProjectedRows projected) {
+	/**
+	 * The removals that wait for a retry because their projections have failed.
+	 */
+	private final Set<RemoveRequest> retries = ConcurrentHashMap.newKeySet();
+
+	RowRemover(HubContext context, NodeReadiness readiness, StoreRequests requests, ProjectedRows projected) {
 		this.context = context;
+		this.readiness = readiness;
 		this.requests = requests;
 		this.projected = projected;
 	}
@@ -123,8 +133,21 @@ final class RowRemover implements RowForwarder.Write {
 				return removeRows(process).thenApply((done) -> List.of());
 			}
 			removalsEnded(process);
-			this.context.pollLater(StoreRequests.REFUSED_BACKOFF.maxDelay(), () -> remove(process));
+			retryLater(process);
 			return CompletableFuture.completedStage(result.errors());
+		});
+	}
+
+	private void retryLater(List<RemoveRequest> process) {
+		List<RemoveRequest> added = process.stream().filter(this.retries::add).toList();
+		if (added.isEmpty()) {
+			return;
+		}
+		this.context.pollLater(StoreRequests.REFUSED_BACKOFF.maxDelay(), () -> {
+			added.forEach(this.retries::remove);
+			if (this.readiness.isRunning()) {
+				remove(added);
+			}
 		});
 	}
 

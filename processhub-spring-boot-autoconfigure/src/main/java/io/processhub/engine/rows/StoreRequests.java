@@ -28,6 +28,7 @@ import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.database.StoreAccess;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.NodeReadiness;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.store.EntryLockedException;
@@ -66,10 +67,10 @@ public final class StoreRequests {
 
 	private final RowRemover remover;
 
-	public StoreRequests(HubContext context, StoreAccess store, Collection<ProcessType> types,
+	public StoreRequests(HubContext context, NodeReadiness readiness, StoreAccess store, Collection<ProcessType> types,
 			ProjectedRows projected) {
 		this.projected = projected;
-		this.remover = new RowRemover(context, this, projected);
+		this.remover = new RowRemover(context, readiness, this, projected);
 		this.context = context;
 		this.store = store;
 		this.used = store.isPresent() && types.stream().anyMatch((type) -> type.isStored());

@@ -5,10 +5,12 @@
 
 package io.processhub.engine.support;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.processhub.ProcessError;
 import io.processhub.StopResult;
 
 /**
@@ -23,6 +25,30 @@ public final class StopResults {
 		Set<String> stopped = new LinkedHashSet<>();
 		parts.forEach((part) -> stopped.addAll(part.stopped()));
 		return new StopResult(hub, stopped, parts.stream().flatMap((part) -> part.errors().stream()).toList());
+	}
+
+	/**
+	 * Return the ids of the processes that a stop has not found.
+	 */
+	public static List<String> notFound(StopResult result) {
+		return result.errors()
+			.stream()
+			.filter((error) -> error.reason() == ProcessError.Reason.NOT_FOUND)
+			.map(ProcessError::id)
+			.toList();
+	}
+
+	/**
+	 * Replace the errors of some processes with the result of a second attempt.
+	 */
+	public static StopResult replaceErrors(StopResult first, List<String> ids, StopResult second) {
+		Set<String> repeated = Set.copyOf(ids);
+		Set<String> stopped = new LinkedHashSet<>(first.stopped());
+		stopped.addAll(second.stopped());
+		List<ProcessError> errors = new ArrayList<>(first.errors());
+		errors.removeIf((error) -> repeated.contains(error.id()));
+		errors.addAll(second.errors());
+		return new StopResult(first.hub(), stopped, errors);
 	}
 
 }

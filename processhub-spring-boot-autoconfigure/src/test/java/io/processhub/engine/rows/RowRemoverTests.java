@@ -31,7 +31,7 @@ class RowRemoverTests {
 		ProjectedRows rows = mock();
 		willReturn(listener).given(rows).listener();
 		StoreRequests requests = mock(StoreRequests.class, (call) -> CompletableFuture.completedStage(List.of()));
-		CompletionStage<?> removal = new RowRemover(mock(), requests, rows)
+		CompletionStage<?> removal = new RowRemover(mock(), mock(), requests, rows)
 			.remove(List.of(new RemoveRequest("a", 1, 0, 0)));
 		verifyNoInteractions(requests);
 		read.complete(null);
