@@ -36,7 +36,8 @@ public enum StopReason {
 	SHUTDOWN,
 
 	/**
-	 * The instance lost its assignment because another node has taken over the process.
+	 * The instance lost its assignment, or may have lost it, typically because another
+	 * node has taken over the process.
 	 */
 	FENCED,
 

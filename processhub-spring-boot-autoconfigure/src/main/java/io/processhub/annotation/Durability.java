@@ -7,8 +7,8 @@ package io.processhub.annotation;
 
 /**
  * Determines what happens to the state of a process when its node is lost, that is,
- * killed, unresponsive or isolated. When a node shuts down gracefully, state always moves
- * with its process.
+ * killed, unresponsive or isolated. When a node shuts down gracefully, state normally
+ * moves with its process.
  * <p>
  * State is stored as JSON according to these rules:
  * <ul>

@@ -25,8 +25,8 @@ import io.processhub.cluster.tls.TlsMode;
  * threads, the zone and the labels have an effect.
  *
  * @param name Name of the cluster, which must be the same on all nodes. By default
- * 'processhub' or, on the loopback address, 'processhub-' followed by the name of the
- * application.
+ * 'processhub' or, with discovery on the loopback address, 'processhub-' followed by the
+ * name of the application.
  * @param port Port to listen on, or the first port to try if 'port-auto-increment' is
  * true.
  * @param portAutoIncrement Whether to try the next port if one is in use.
@@ -49,7 +49,8 @@ import io.processhub.cluster.tls.TlsMode;
  * @param deserialization Classes that may be read with Java serialization.
  * @param backupCount Number of backups of the process directory and of CLUSTER state,
  * from 0 to 6. This many members can fail at the same time without a loss of directory
- * entries. If there are several zones, each zone holds at most one copy of an entry.
+ * entries. However, if there are several zones, each zone holds at most one copy of an
+ * entry.
  * @param threads Sizes of the thread pools of the member.
  * @param ownInstance Whether the hubs use a dedicated Hazelcast instance even if the
  * application has one. If the hubs share the application's instance, most other cluster
@@ -99,7 +100,7 @@ public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int
 	 * 'jdbc' discovery, and otherwise communicate in plain text.
 	 * @param mode How strictly TLS is enforced. 'allow' and 'prefer' also accept nodes
 	 * without TLS, for use while a cluster is being switched to TLS. 'off' disables TLS,
-	 * for example in a service mesh. By default 'require'.
+	 * for example in a service mesh. By default 'require' if the node has a certificate.
 	 * @param peerName DNS name that the certificate of each node must have. Requires an
 	 * SSL bundle. By default any certificate issued by the CA is accepted.
 	 */

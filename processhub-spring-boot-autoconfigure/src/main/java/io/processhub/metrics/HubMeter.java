@@ -114,7 +114,7 @@ public enum HubMeter implements MeterDocumentation, DescribedMeter {
 	 * thread or node are timed.
 	 */
 	CALLS("processhub.calls", Meter.Type.TIMER, null,
-			"Calls from this node that waited for another thread or node. The outcome is `answered`, `failed` (the handler threw or was missing, serialization failed, or an idempotency key was misused), `timeout` or `unavailable`",
+			"Calls from this node that waited for another thread or node. The outcome is `answered`, `failed` (for example, the handler threw or was missing, or serialization failed), `timeout` or `unavailable`. A handler that rethrows the timeout or unavailability of its own call counts as that outcome",
 			HubTag.PLACE, HubTag.OUTCOME),
 
 	/**

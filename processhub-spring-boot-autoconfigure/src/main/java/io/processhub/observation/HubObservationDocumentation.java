@@ -50,8 +50,8 @@ public enum HubObservationDocumentation implements ObservationDocumentation {
 	 * The part of a migration that runs on the new node.
 	 */
 	HANDOVER("processhub.handover", HandoverObservationConvention.class,
-			"The start of processes that another node has handed over to this one: the part of the new node in a "
-					+ "`migration`.",
+			"The start of processes that another node has handed over to this one, such as the part of the new "
+					+ "node in a `migration`.",
 			keys(HubObservationKey.HUB, HubObservationKey.OUTCOME), keys(HubObservationKey.PROCESSES));
 
 	private final String name;

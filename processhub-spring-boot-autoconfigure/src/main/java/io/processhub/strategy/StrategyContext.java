@@ -27,7 +27,8 @@ public interface StrategyContext {
 	 * Bind the properties under {@code processhub.hubs.<hub-id>.<kind>.properties} to the
 	 * given type, in the same way as for {@code @ConfigurationProperties}. The
 	 * application fails to start if a value cannot be converted or is invalid, or if the
-	 * type does not have one of the properties.
+	 * type does not have one of the properties. An unknown environment variable or system
+	 * property only causes a warning.
 	 * @param <P> the properties type
 	 * @param type a record, or a class that properties can be bound to
 	 * @return the bound object, which has its default values if no properties are set
