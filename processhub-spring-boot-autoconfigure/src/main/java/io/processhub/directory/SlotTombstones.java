@@ -43,7 +43,7 @@ final class SlotTombstones {
 	 */
 	static final long SUPERSEDING = 0x3C6EF372FE94F82BL;
 
-	private static final int STOPS_PER_ID = 8;
+	private static final int STOPS_PER_ID = 61;
 
 	// No process id has one of these prefixes, because ids do not begin with a blank
 
@@ -69,6 +69,9 @@ final class SlotTombstones {
 	void addReplaced(ProcessRecord failed, long successor) {
 		add(REPLACED + failed.process(), failed.incarnation());
 		add(SUCCESSOR + failed.process(), successor);
+		if (contains(failed.process(), failed.incarnation() ^ SUPERSEDING)) {
+			add(failed.process(), successor ^ SUPERSEDING);
+		}
 	}
 
 	/**
@@ -80,10 +83,9 @@ final class SlotTombstones {
 			add(SUCCESSOR_STOPPED + stopped.process(), 0);
 		}
 		if (contains(stopped.process(), stopped.incarnation() ^ SUPERSEDING)) {
-			// A stop applies only to the markers before it. Prefer an unused tombstone,
-			// because a merge would move a used one back to its earlier position
-			List<Tombstone> stops = stopsOf(stopped.process());
-			Tombstone stop = stops.stream().filter((each) -> !contains(each)).findFirst().orElse(stops.get(0));
+			// A stop applies only to the markers before it. Stops of one id use different
+			// tombstones, because a merge moves a shared one to its earliest position
+			Tombstone stop = stopsOf(stopped.process()).get(Math.floorMod(stopped.incarnation(), STOPS_PER_ID));
 			this.removed.removeIf(stop::matches);
 			add(stop);
 		}
@@ -137,10 +139,7 @@ final class SlotTombstones {
 	}
 
 	boolean contains(String id, long incarnation) {
-		return contains(Tombstone.of(id, incarnation));
-	}
-
-	private boolean contains(Tombstone tombstone) {
+		Tombstone tombstone = Tombstone.of(id, incarnation);
 		return this.removed.contains(tombstone)
 				|| this.removed.contains(new Tombstone(tombstone.digest(), Tombstone.ANY_ID));
 	}

@@ -147,6 +147,15 @@ class SlotTests {
 	}
 
 	@Test
+	void lateClaimOfASupersededStartIsRefusedAfterAFailureARestartAndAStop() {
+		supersedeStartOnAnotherSide();
+		change(new SlotOperation.UpdateStatus("a", read("a").epoch(), ProcessState.FAILED, 0));
+		change(claim("a", "n2", 33));
+		change(new SlotOperation.Remove("a", 0));
+		assertThat(change(claim("a", "n1", 11)).done()).isFalse();
+	}
+
+	@Test
 	void lateClaimOfASupersededStartIsRefusedAfterTheStop() {
 		supersedeStartOnAnotherSide();
 		change(new SlotOperation.Remove("a", 0));
