@@ -32,10 +32,11 @@ final class DeferredCancellations {
 	 * Record a cancellation.
 	 * @param ended completes when the cancellation has been committed or discarded
 	 * @param skipped receives {@code true} when a transaction carries out the
-	 * cancellation instead, and {@code false} if that transaction does not commit
+	 * cancellation instead, and {@code false} if that transaction is not known to have
+	 * committed
 	 */
 	void onCancellation(String sender, String key, CompletionStage<?> ended, Consumer<Boolean> skipped) {
-		append(new SenderKey(sender, key), new Write(true, ended, skipped));
+		append(new SenderKey(sender, key), new Write(Kind.CANCELLATION, ended, skipped));
 	}
 
 	/**
@@ -43,14 +44,24 @@ final class DeferredCancellations {
 	 * skips both.
 	 */
 	void onDelayedMessage(String sender, String key, CompletionStage<?> ended, Consumer<Boolean> skipped) {
-		append(new SenderKey(sender, key), new Write(false, ended, skipped));
+		append(new SenderKey(sender, key), new Write(Kind.DELAYED_MESSAGE, ended, skipped));
 	}
 
 	/**
-	 * Record any other message that reuses a key outside a transaction. That message
-	 * already follows the cancellation, and must not be cancelled by a later transaction.
+	 * Record a held message whose effect a later cancellation does not undo. A
+	 * transaction then leaves all deferred writes of the key in their order.
 	 */
-	void onOtherMessage(String sender, @Nullable String key) {
+	void onOtherMessage(String sender, String key, CompletionStage<?> ended) {
+		append(new SenderKey(sender, key), new Write(Kind.OTHER_MESSAGE, ended, (skip) -> {
+		}));
+	}
+
+	/**
+	 * Record that a {@code STORE} process has reused a key outside a transaction. That
+	 * message already follows the cancellation, and must not be cancelled by a later
+	 * transaction.
+	 */
+	void onKeyReused(String sender, @Nullable String key) {
 		if (key != null) {
 			this.writes.remove(new SenderKey(sender, key));
 		}
@@ -79,7 +90,7 @@ final class DeferredCancellations {
 		}
 		SenderKey senderKey = new SenderKey(sender, key);
 		Write earlier = this.writes.get(senderKey);
-		if (earlier == null || !earlier.cancellation()) {
+		if (earlier == null || earlier.kind() != Kind.CANCELLATION) {
 			return transaction.add(hub, message);
 		}
 		transaction.cancel(hub, key);
@@ -94,13 +105,20 @@ final class DeferredCancellations {
 		});
 	}
 
+	private enum Kind {
+
+		CANCELLATION, DELAYED_MESSAGE, OTHER_MESSAGE
+
+	}
+
 	private record SenderKey(String sender, String key) {
 	}
 
-	private record Write(boolean cancellation, CompletionStage<?> ended, Consumer<Boolean> skipped) {
+	private record Write(Kind kind, CompletionStage<?> ended, Consumer<Boolean> skipped) {
 
 		Write after(Write earlier) {
-			return new Write(this.cancellation, this.ended, earlier.skipped.andThen(this.skipped));
+			return new Write((earlier.kind == Kind.OTHER_MESSAGE) ? earlier.kind : this.kind, this.ended,
+					earlier.skipped.andThen(this.skipped));
 		}
 
 	}

@@ -251,7 +251,7 @@ public final class DurableSender {
 					() -> Thread.currentThread() == thread, () -> Worker.waitForFuture(thread));
 		}
 		if (process != null) {
-			this.deferred.onOtherMessage(process.id(), message.key());
+			this.deferred.onKeyReused(process.id(), message.key());
 			CompletionStage<Boolean> committed = options.isReplacing() ? process.includeReplacement(message)
 					: process.include(message);
 			this.replacements.withdrawAfter(committed, replacement);
@@ -277,15 +277,19 @@ public final class DurableSender {
 
 	private void recordKey(HeldWrite held, NewMessage message, SendOptions options, AtomicBoolean skipped) {
 		String key = message.key();
-		if (key != null && message.dueAt() != null) {
-			held.delayedByKey().put(key, true);
-			this.deferred.onDelayedMessage(held.processId(), key, held.written(), skipped::set);
+		if (key == null) {
 			return;
 		}
-		if (key != null && options.isReplacing()) {
-			held.delayedByKey().put(key, false);
+		boolean delayed = message.dueAt() != null;
+		if (delayed || options.isReplacing()) {
+			held.delayedByKey().put(key, delayed);
 		}
-		this.deferred.onOtherMessage(held.processId(), key);
+		if (delayed && !options.isReplacing()) {
+			this.deferred.onDelayedMessage(held.processId(), key, held.written(), skipped::set);
+		}
+		else {
+			this.deferred.onOtherMessage(held.processId(), key, held.written());
+		}
 	}
 
 	private static Supplier<CompletionStage<Boolean>> unless(AtomicBoolean skipped,

@@ -151,10 +151,7 @@ public final class StoreCommits {
 			.map((id) -> new HandledMessage(id, null))
 			.filter((change) -> pending().stream()
 				.noneMatch((message) -> !message.isCancelled() && change.equals(message.change())));
-		List<PendingMessage> unwritten = pending().stream()
-			.filter((message) -> !message.isCancelled() && message.change() instanceof NewMessage sent
-					&& key.equals(sent.key()))
-			.toList();
+		List<PendingMessage> unwritten = unwritten(key);
 		// The key belongs to the last replacement, or else to the first message
 		NewMessage holder = null;
 		for (PendingMessage message : unwritten) {
@@ -180,11 +177,19 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Return the removal that a cancellation of a key has added to the next commit, if
-	 * any.
+	 * Return the removal that a cancellation of a key has added to the next commit.
+	 * @return {@code null} if there is none, or if that commit also reuses the key
 	 */
 	public @Nullable PendingMessage pendingCancellation(String key) {
-		return pending().stream().filter((message) -> message.cancels(key)).findFirst().orElse(null);
+		return unwritten(key).isEmpty()
+				? pending().stream().filter((message) -> message.cancels(key)).findFirst().orElse(null) : null;
+	}
+
+	private List<PendingMessage> unwritten(String key) {
+		return pending().stream()
+			.filter((message) -> !message.isCancelled() && message.change() instanceof NewMessage sent
+					&& key.equals(sent.key()))
+			.toList();
 	}
 
 	List<PendingMessage> pending() {
