@@ -61,7 +61,7 @@ final class RowRemover implements RowForwarder.Write {
 
 	/**
 	 * Remove processes from the store, retrying without a time limit.
-	 * @return the errors of projections, which are retried in the background; completes
+	 * @return the errors of projections, which are retried while the hub runs; completes
 	 * when the other processes have been removed, except for those that the store refuses
 	 */
 	CompletionStage<List<ProcessError>> remove(List<RemoveRequest> processes) {

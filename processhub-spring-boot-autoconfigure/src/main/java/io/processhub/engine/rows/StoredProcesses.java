@@ -365,6 +365,21 @@ public final class StoredProcesses {
 		return removeEnded(processes).thenCombine(this.removalForwarder.forward(others, timeout), Lists::concat);
 	}
 
+	/**
+	 * Remove the rows of stopped processes, even if no node stores their types any
+	 * longer.
+	 */
+	CompletionStage<List<ProcessError>> removeLeftovers(List<ProcessRecord> processes, Duration timeout) {
+		return removeStopped(processes, timeout).thenCompose((errors) -> {
+			Set<String> failed = errors.stream().map(ProcessError::id).collect(Collectors.toSet());
+			return this.store.remover()
+				.apply(processes.stream()
+					.filter((record) -> !isStored(record.spec().type()) && !failed.contains(record.id()))
+					.toList())
+				.thenApply((more) -> Lists.concat(errors, more));
+		});
+	}
+
 	public RowForwarder removalForwarder() {
 		return this.removalForwarder;
 	}

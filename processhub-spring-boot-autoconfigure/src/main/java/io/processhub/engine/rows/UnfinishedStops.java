@@ -59,7 +59,7 @@ public final class UnfinishedStops {
 
 	private CompletionStage<StopResult> remove(List<ProcessRecord> records, StopResult result) {
 		List<String> ids = records.stream().map(ProcessRecord::id).toList();
-		return this.stored.removeStopped(records, TIMEOUT).thenApply((errors) -> {
+		return this.stored.removeLeftovers(records, TIMEOUT).thenApply((errors) -> {
 			Set<String> stopped = new LinkedHashSet<>(ids);
 			errors.forEach((error) -> stopped.remove(error.id()));
 			return StopResults.replaceErrors(result, ids, new StopResult(result.hub(), stopped, errors));
