@@ -81,10 +81,10 @@ public interface ProcessContext {
 	Map<String, String> metadata();
 
 	/**
-	 * Return the epoch of the instance. The epoch is a fencing token that increases each
-	 * time the process is activated on a node. A newer instance can still have a lower
-	 * epoch after a full cluster restart, and while the sides of a healed partition
-	 * merge, so compare epochs for equality.
+	 * Return the epoch of the instance. The epoch is a fencing token that normally
+	 * increases each time the process is activated on a node. A newer instance can still
+	 * have a lower epoch after a full cluster restart, and while the sides of a healed
+	 * partition merge, so compare epochs for equality.
 	 * @return the epoch
 	 */
 	long epoch();
