@@ -180,7 +180,7 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	 * @param properties Options of a custom strategy.
 	 * @param syncInterval How often the nodes compare their registries with the process
 	 * directory, to recover from lost updates.
-	 * @param recipients Number of nodes that each node forwards a change to, for
+	 * @param recipients Maximum number of nodes that a node forwards a change to, for
 	 * 'gossip'.
 	 * @param restrictedInit Whether only the owner of each part of the process directory
 	 * starts the periodic comparison of the registries with that part, for 'gossip'. If
