@@ -65,7 +65,7 @@ public final class HazelcastClusterLoggerFactory extends LoggerFactorySupport {
 		ShutdownLogFilter shutdowns = ShutdownAnnouncer.register(config);
 		JoinLogFilter joins = new JoinLogFilter(System::nanoTime);
 		config.addListenerConfig(new ListenerConfig(joins));
-		BiPredicate<String, @Nullable Throwable> filter = (warning, cause) -> shutdowns.isExpected(warning)
+		BiPredicate<String, @Nullable Throwable> filter = (warning, cause) -> shutdowns.isExpected(warning, cause)
 				|| joins.isExpected(warning, cause);
 		String type = config.getProperty(TYPE_PROPERTY);
 		boolean lowersInfo = quiet && ("slf4j".equals(type) || "jdk".equals(type));

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.Member;
+import com.hazelcast.spi.exception.RetryableHazelcastException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +57,12 @@ public final class ShutdownLogFilter {
 		this.shutdowns.add(new Shutdown(cluster, uuid, address, changesMaster ? members.get(1) : null));
 	}
 
-	public boolean isExpected(String warning) {
+	public boolean isExpected(String warning, @Nullable Throwable cause) {
+		if (cause instanceof RetryableHazelcastException && warning.contains(".LocalEventDispatcher@")) {
+			// This member has shut down before it could dispatch an event to its own
+			// listeners
+			return String.valueOf(cause.getMessage()).endsWith(" is not active!");
+		}
 		if (warning.contains("Future.complete(Object) on completed future.")
 				&& warning.contains("HazelcastInstanceNotActiveException")) {
 			// The shutdown of this member has failed an invocation that had just received

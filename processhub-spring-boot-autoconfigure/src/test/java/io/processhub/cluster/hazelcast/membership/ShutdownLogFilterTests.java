@@ -24,6 +24,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.logging.ILogger;
 import com.hazelcast.logging.LogEvent;
+import com.hazelcast.spi.exception.RetryableHazelcastException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +60,16 @@ class ShutdownLogFilterTests {
 	void close() {
 		this.hazelcast.detachAndStopAllAppenders();
 		this.members.close();
+	}
+
+	@Test
+	void eventThatOutlivesItsMemberIsNotReported() {
+		ShutdownLogFilter filter = new ShutdownLogFilter();
+		String error = "hz.member.event-2 caught an exception while processing:com.hazelcast.spi.impl.eventservice.impl.LocalEventDispatcher@333ba798";
+		assertThat(filter.isExpected(error,
+				new RetryableHazelcastException("HazelcastInstance[[127.0.0.1]:5701] is not active!")))
+			.isTrue();
+		assertThat(filter.isExpected(error, new IllegalStateException("A listener has failed"))).isFalse();
 	}
 
 	@Test
