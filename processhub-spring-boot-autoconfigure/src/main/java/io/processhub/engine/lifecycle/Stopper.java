@@ -196,8 +196,7 @@ public final class Stopper {
 					: stopActive(found, until).thenApply((again) -> StopResults.replaceErrors(result, found, again));
 		}).exceptionally((failure) -> {
 			String text = String.valueOf(FailureCode.unwrap(failure).getMessage());
-			return StopResults.replaceErrors(result, missing, new StopResult(result.hub(), Set.of(),
-					missing.stream().map((id) -> new ProcessError(id, null, Reason.UNAVAILABLE, text)).toList()));
+			return StopResults.markUnavailable(result, missing, text);
 		});
 	}
 

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import io.processhub.ProcessError;
 import io.processhub.StopResult;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.protocol.FailureCode;
@@ -67,11 +66,8 @@ public final class UnfinishedStops {
 	}
 
 	private static StopResult undecided(StopResult result, List<String> ids, String reason) {
-		String text = "The process does not run, but may still have stored state: " + reason;
-		List<ProcessError> errors = ids.stream()
-			.map((id) -> new ProcessError(id, null, ProcessError.Reason.UNAVAILABLE, text))
-			.toList();
-		return StopResults.replaceErrors(result, ids, new StopResult(result.hub(), Set.of(), errors));
+		return StopResults.markUnavailable(result, ids,
+				"The process does not run, but may still have stored state: " + reason);
 	}
 
 }

@@ -39,6 +39,16 @@ public final class StopResults {
 	}
 
 	/**
+	 * Replace the errors of some processes with the reason {@code UNAVAILABLE}.
+	 */
+	public static StopResult markUnavailable(StopResult result, List<String> ids, String message) {
+		List<ProcessError> errors = ids.stream()
+			.map((id) -> new ProcessError(id, null, ProcessError.Reason.UNAVAILABLE, message))
+			.toList();
+		return replaceErrors(result, ids, new StopResult(result.hub(), Set.of(), errors));
+	}
+
+	/**
 	 * Replace the errors of some processes with the result of a second attempt.
 	 */
 	public static StopResult replaceErrors(StopResult first, List<String> ids, StopResult second) {
