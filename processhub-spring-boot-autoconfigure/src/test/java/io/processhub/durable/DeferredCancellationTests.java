@@ -64,15 +64,15 @@ class DeferredCancellationTests {
 
 		/**
 		 * The steps of a handler, and the positions of the steps whose delayed messages
-		 * must remain. The steps "commit" and "rollback" send a message in a transaction,
-		 * and "send" sends one outside. The step "tell" sends one outside and without a
-		 * delay.
+		 * must remain. The steps "commit" and "rollback" send a delayed message in a
+		 * transaction. Without a transaction, "send" sends a delayed message and
+		 * "sendNow" sends an undelayed message.
 		 */
 		private static final Map<String, List<Integer>> SCRIPTS = Map.of("cancel-commit", List.of(1), "cancel-rollback",
 				List.of(), "cancel-rollback-commit", List.of(2), "cancel-commit-commit", List.of(1),
 				"cancel-cancel-commit", List.of(2), "cancel-commit-cancel", List.of(), "cancel-send-commit", List.of(1),
-				"cancel-send-cancel-commit", List.of(3), "send-cancel-commit", List.of(2), "cancel-tell-cancel-commit",
-				List.of());
+				"cancel-send-cancel-commit", List.of(3), "send-cancel-commit", List.of(2),
+				"cancel-sendNow-cancel-commit", List.of());
 
 		@Parameter
 		private TransactionSetup setup;
@@ -106,7 +106,7 @@ class DeferredCancellationTests {
 					String recipient = "stored-" + i;
 					switch (steps[i]) {
 						case "cancel" -> hub.cancelMessage(key).join();
-						case "tell" -> hub.send(recipient, "message", SendOptions.durable().key(key));
+						case "sendNow" -> hub.send(recipient, "message", SendOptions.durable().key(key));
 						case "send" -> hub.send(recipient, "message", options);
 						default ->
 							inTransaction(steps[i].equals("commit"), () -> hub.send(recipient, "message", options));
