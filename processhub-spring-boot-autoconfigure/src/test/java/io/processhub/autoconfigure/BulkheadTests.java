@@ -162,6 +162,7 @@ class BulkheadTests {
 	void waitingForTheLimitHoldsNoThread() {
 		List<CompletableFuture<Object>> calls = callEach("limited-", 30, new Block());
 		await().atMost(TIMEOUT).until(() -> limitedType().map(ProcessLoad.Type::waitingForPermit).orElse(0) == 28);
+		await().atMost(TIMEOUT).until(() -> blocked.get() >= 2);
 		assertThat(blocked).hasValue(2);
 		await().atMost(TIMEOUT).until(() -> limitedType().orElseThrow().busyThreads() == 2);
 		provider.complete(null);

@@ -158,8 +158,9 @@ class HookBeansTests {
 		final List<String> threads = Collections.synchronizedList(new ArrayList<>());
 
 		void note(String text) {
-			this.log.add(text);
+			// The tests wait for the log, so write it last
 			this.threads.add(Thread.currentThread().getName());
+			this.log.add(text);
 		}
 
 	}

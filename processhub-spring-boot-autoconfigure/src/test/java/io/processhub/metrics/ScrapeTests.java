@@ -84,8 +84,11 @@ class ScrapeTests {
 		String here = hub.localProcesses().iterator().next().id();
 		hub.send(here, "crash");
 		await(() -> hub.lookup(here).orElseThrow().instance().restarts() == 1);
+		int moved = COUNT - hub.localProcesses().size();
 		other.getBean(HazelcastInstance.class).getLifecycleService().terminate();
 		await(() -> hub.localProcesses().size() == COUNT && !hub.isRebalancing());
+		// A process is listed before its start has been counted
+		await(() -> hasCountedFailoverOf(moved));
 		scrape = scrape();
 		other.close();
 	}
@@ -93,6 +96,14 @@ class ScrapeTests {
 	private static ConfigurableApplicationContext start(LoopbackCluster cluster, int index) {
 		return cluster.start(index, PROPERTIES, Registry.class, ProcessHubMetricsAutoConfiguration.class,
 				ProcessStoreAutoConfiguration.class, Counter.class, Mailer.class);
+	}
+
+	private static boolean hasCountedFailoverOf(int processes) {
+		PrometheusMeterRegistry registry = context.getBean(PrometheusMeterRegistry.class);
+		return registry.get("processhub.failover.duration").timer().count() > 0 && registry.get("processhub.starts")
+			.tags("cause", "taken-over", "outcome", "started")
+			.counter()
+			.count() >= processes;
 	}
 
 	private static void await(Callable<Boolean> condition) {

@@ -193,6 +193,9 @@ class SupervisorConcurrencyTests {
 		for (Future<?> each : sending) {
 			each.get();
 		}
+		// The last message of each sender has no reply, and a suspension would leave it
+		// in the mailbox. The reply to a later call shows that it has been handled
+		assertThat(call(-1, 1, true).get()).isEqualTo(1);
 		assertAllHandled();
 	}
 

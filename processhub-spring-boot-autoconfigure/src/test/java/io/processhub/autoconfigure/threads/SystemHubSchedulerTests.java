@@ -6,6 +6,7 @@
 package io.processhub.autoconfigure.threads;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -57,8 +58,12 @@ class SystemHubSchedulerTests {
 	void doesNotRunWhatWasCancelled() throws InterruptedException {
 		CountDownLatch cancelled = new CountDownLatch(1);
 		CountDownLatch done = new CountDownLatch(1);
+		// Occupy the only thread, so that the task cannot run before it is cancelled
+		CompletableFuture<Boolean> released = new CompletableFuture<>();
+		this.scheduler.schedule(Duration.ZERO, released::join);
 		Cancellable task = this.scheduler.schedule(Duration.ofMillis(20), cancelled::countDown);
 		task.cancel();
+		released.complete(true);
 		this.scheduler.schedule(Duration.ofMillis(40), done::countDown);
 		assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
 		assertThat(cancelled.getCount()).isOne();
