@@ -58,6 +58,15 @@ public interface MessageTransaction {
 	}
 
 	/**
+	 * Run an action if the transaction is rolled back to a savepoint that was set before
+	 * this call. The default implementation does nothing, which suits a store without
+	 * savepoints.
+	 * @param action runs on the thread of the transaction, and does not use the store
+	 */
+	default void onSavepointRollback(Runnable action) {
+	}
+
+	/**
 	 * Return the name of the transaction. For a declarative transaction, that is the name
 	 * of the transactional class and method.
 	 * @return the name, or {@code null} if the transaction has none

@@ -133,6 +133,11 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 	}
 
 	@Override
+	public void onSavepointRollback(Runnable action) {
+		TransactionEnd.onSavepointRollback(action);
+	}
+
+	@Override
 	public @Nullable String name() {
 		return TransactionSynchronizationManager.getCurrentTransactionName();
 	}

@@ -76,9 +76,7 @@ class CancellationOrderTests {
 	@ValueSource(booleans = { true, false })
 	void cancellationIgnoresWritesThatWereRolledBackToASavepoint(boolean inMemory) throws IOException {
 		start(inMemory);
-		TransactionTemplate nested = new TransactionTemplate(
-				this.cluster.bean(TransactionTemplate.class).getTransactionManager());
-		nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+		TransactionTemplate nested = nestedTransactions();
 		SendOptions later = SendOptions.durable().after(DELAY);
 		nested.executeWithoutResult((outer) -> {
 			this.hub.send("stored-a", "kept", later.key("kept"));
@@ -91,6 +89,37 @@ class CancellationOrderTests {
 		});
 		deliverDelayedMessages();
 		assertThat(this.hub.client(Journal.class, "stored-a").entries()).containsExactly("kept");
+	}
+
+	@ParameterizedTest(name = "in memory: {0}")
+	@ValueSource(booleans = { true, false })
+	void deferredCancellationPrecedesAMessageThatIsSentAgainAfterARollbackToASavepoint(boolean inMemory)
+			throws IOException {
+		start(inMemory);
+		TransactionTemplate nested = nestedTransactions();
+		SendOptions options = SendOptions.durable().key("key").after(DELAY);
+		this.hub.send("stored-old", "message", options).join();
+		this.cluster.bean(Journal.Script.class).on("run", (context) -> {
+			this.hub.cancelMessage("key").join();
+			nested.executeWithoutResult((outer) -> {
+				nested.executeWithoutResult((inner) -> {
+					this.hub.send("stored-undone", "message", options);
+					inner.setRollbackOnly();
+				});
+				this.hub.send("stored-new", "message", options);
+			});
+		});
+		this.hub.call("stored-sender", "run").join();
+		assertThat(this.hub.messages(MessageQuery.of(MessageStatus.DELAYED)).join().items())
+			.extracting(MessageInfo::processId)
+			.containsExactly("stored-new");
+	}
+
+	private TransactionTemplate nestedTransactions() {
+		TransactionTemplate nested = new TransactionTemplate(
+				this.cluster.bean(TransactionTemplate.class).getTransactionManager());
+		nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+		return nested;
 	}
 
 	private void start(boolean inMemory) throws IOException {

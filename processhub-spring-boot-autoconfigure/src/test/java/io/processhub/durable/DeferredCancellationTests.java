@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
 
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import io.processhub.MessageInfo;
@@ -31,6 +34,7 @@ import io.processhub.testing.transaction.ExtendedSetups;
 import io.processhub.testing.transaction.ServerSetups;
 import io.processhub.testing.transaction.TransactionSetup;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 /**
@@ -65,14 +69,18 @@ class DeferredCancellationTests {
 		/**
 		 * The steps of a handler, and the positions of the steps whose delayed messages
 		 * must remain. The steps "commit" and "rollback" send a delayed message in a
-		 * transaction. Without a transaction, "send" sends a delayed message and
-		 * "sendNow" sends an undelayed message.
+		 * transaction. The step "nested" does so twice, first in a nested transaction
+		 * that is rolled back. Without a transaction, "send" sends a delayed message,
+		 * "replace" sends a delayed replacement and "sendNow" sends an undelayed message.
 		 */
-		private static final Map<String, List<Integer>> SCRIPTS = Map.of("cancel-commit", List.of(1), "cancel-rollback",
-				List.of(), "cancel-rollback-commit", List.of(2), "cancel-commit-commit", List.of(1),
-				"cancel-cancel-commit", List.of(2), "cancel-commit-cancel", List.of(), "cancel-send-commit", List.of(1),
-				"cancel-send-cancel-commit", List.of(3), "send-cancel-commit", List.of(2),
-				"cancel-sendNow-cancel-commit", List.of());
+		private static final Map<String, List<Integer>> SCRIPTS = Map.ofEntries(entry("cancel-commit", List.of(1)),
+				entry("cancel-rollback", List.of()), entry("cancel-rollback-commit", List.of(2)),
+				entry("cancel-commit-commit", List.of(1)), entry("cancel-cancel-commit", List.of(2)),
+				entry("cancel-commit-cancel", List.of()), entry("cancel-send-commit", List.of(1)),
+				entry("cancel-send-cancel-commit", List.of(3)), entry("send-cancel-commit", List.of(2)),
+				entry("cancel-sendNow-cancel-commit", List.of()), entry("replace-cancel-commit", List.of(2)),
+				entry("replace-cancel-rollback", List.of()), entry("replace-cancel-rollback-commit", List.of(3)),
+				entry("cancel-nested", List.of(1)), entry("replace-cancel-nested", List.of(2)));
 
 		@Parameter
 		private TransactionSetup setup;
@@ -84,8 +92,11 @@ class DeferredCancellationTests {
 			try (DatabaseCluster started = new DatabaseCluster(this.setup, 1,
 					(node) -> node.register(MessageTransactionTests.Application.class, AtomicJournal.class))) {
 				this.cluster = started;
+				Map<String, List<Integer>> scripts = new TreeMap<>(SCRIPTS);
+				// JpaTransactionManager does not support nested transactions
+				scripts.keySet().removeIf((script) -> this.setup.isJpa() && script.contains("nested"));
 				assertSoftly((softly) -> List.of("stored-sender", "atomic-sender")
-					.forEach((sender) -> SCRIPTS.forEach((script, remaining) -> softly.assertThat(run(sender, script))
+					.forEach((sender) -> scripts.forEach((script, remaining) -> softly.assertThat(run(sender, script))
 						.as("%s of %s", script, sender)
 						.isEqualTo(remaining.stream().map((step) -> "stored-" + step).toList()))));
 			}
@@ -108,6 +119,11 @@ class DeferredCancellationTests {
 						case "cancel" -> hub.cancelMessage(key).join();
 						case "sendNow" -> hub.send(recipient, "message", SendOptions.durable().key(key));
 						case "send" -> hub.send(recipient, "message", options);
+						case "replace" -> hub.send(recipient, "message", options.replacing());
+						case "nested" -> inTransaction(true, () -> {
+							rollBackToSavepoint(() -> hub.send("stored-undone", "message", options));
+							hub.send(recipient, "message", options);
+						});
 						default ->
 							inTransaction(steps[i].equals("commit"), () -> hub.send(recipient, "message", options));
 					}
@@ -117,6 +133,15 @@ class DeferredCancellationTests {
 			List<MessageInfo> remaining = hub.messages(MessageQuery.of(MessageStatus.DELAYED)).join().items();
 			hub.cancelMessage(key).join();
 			return remaining.stream().map(MessageInfo::processId).toList();
+		}
+
+		private void rollBackToSavepoint(Runnable action) {
+			TransactionTemplate nested = new TransactionTemplate(this.cluster.bean(PlatformTransactionManager.class));
+			nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+			nested.executeWithoutResult((status) -> {
+				action.run();
+				status.setRollbackOnly();
+			});
 		}
 
 		private void inTransaction(boolean commit, Runnable action) {

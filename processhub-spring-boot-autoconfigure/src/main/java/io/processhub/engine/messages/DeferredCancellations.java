@@ -8,6 +8,7 @@ package io.processhub.engine.messages;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -97,10 +98,17 @@ final class DeferredCancellations {
 		CompletionStage<Boolean> committed = transaction.add(hub, message);
 		this.writes.remove(senderKey, earlier);
 		earlier.skipped().accept(true);
-		return committed.whenComplete((done, failure) -> {
-			if (failure != null || !done) {
+		AtomicBoolean undone = new AtomicBoolean();
+		Runnable deferAgain = () -> {
+			if (undone.compareAndSet(false, true)) {
 				earlier.skipped().accept(false);
 				register(senderKey, earlier);
+			}
+		};
+		transaction.onSavepointRollback(deferAgain);
+		return committed.whenComplete((done, failure) -> {
+			if (failure != null || !done) {
+				deferAgain.run();
 			}
 		});
 	}

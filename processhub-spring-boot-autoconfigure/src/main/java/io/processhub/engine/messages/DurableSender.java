@@ -284,7 +284,7 @@ public final class DurableSender {
 		if (delayed || options.isReplacing()) {
 			held.delayedByKey().put(key, delayed);
 		}
-		if (delayed && !options.isReplacing()) {
+		if (delayed) {
 			this.deferred.onDelayedMessage(held.processId(), key, held.written(), skipped::set);
 		}
 		else {

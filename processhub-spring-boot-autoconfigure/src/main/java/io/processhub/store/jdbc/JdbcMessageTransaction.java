@@ -162,6 +162,11 @@ final class JdbcMessageTransaction implements MessageTransaction {
 	}
 
 	@Override
+	public void onSavepointRollback(Runnable action) {
+		TransactionEnd.onSavepointRollback(action);
+	}
+
+	@Override
 	public @Nullable String name() {
 		return TransactionSynchronizationManager.getCurrentTransactionName();
 	}

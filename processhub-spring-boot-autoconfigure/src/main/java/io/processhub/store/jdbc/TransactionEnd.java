@@ -35,7 +35,7 @@ public final class TransactionEnd implements TransactionSynchronization {
 
 	private final IntFunction<TransactionOutcome> outcome;
 
-	private boolean undone;
+	private final CompletableFuture<Boolean> undone = new CompletableFuture<>();
 
 	private TransactionEnd(IntFunction<TransactionOutcome> outcome) {
 		this.outcome = outcome;
@@ -69,6 +69,16 @@ public final class TransactionEnd implements TransactionSynchronization {
 		TransactionEnd end = new TransactionEnd(outcome);
 		TransactionSynchronizationManager.registerSynchronization(end);
 		return end.committed;
+	}
+
+	/**
+	 * Run an action if the current transaction is rolled back to an existing savepoint.
+	 * @param action the action
+	 */
+	public static void onSavepointRollback(Runnable action) {
+		TransactionEnd end = new TransactionEnd(TransactionOutcome::of);
+		TransactionSynchronizationManager.registerSynchronization(end);
+		end.undone.thenRun(action);
 	}
 
 	/**
@@ -107,12 +117,14 @@ public final class TransactionEnd implements TransactionSynchronization {
 
 	@Override
 	public void savepointRollback(Object savepoint) {
-		this.undone |= !this.later.contains(savepoint);
+		if (!this.later.contains(savepoint)) {
+			this.undone.complete(true);
+		}
 	}
 
 	@Override
 	public void afterCompletion(int status) {
-		TransactionOutcome outcome = this.undone ? TransactionOutcome.ROLLED_BACK : this.outcome.apply(status);
+		TransactionOutcome outcome = this.undone.isDone() ? TransactionOutcome.ROLLED_BACK : this.outcome.apply(status);
 		if (outcome == TransactionOutcome.UNKNOWN) {
 			this.committed.completeExceptionally(new IllegalStateException(
 					"The outcome of the transaction is unknown: the database may have committed it"));
