@@ -98,6 +98,12 @@ class StoreQuorumSimulationTests {
 	}
 
 	@Test
+	void onlyMemberKeepsItsQuorumIfACandidateCrashesAfterAnOutageOfTheList() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 3);
+		assertThat(SimulationRun.of(plan.course(1799083498), plan).failure()).isNull();
+	}
+
+	@Test
 	void pausedNodeWithoutTheDatabaseServesCallsOnceAnotherNodeHasAdmittedIt() {
 		SimulationPlan plan = new StoreQuorumPlan(Durability.STORE, 3);
 		assertThat(SimulationRun.of(plan.course(1798897133), plan).failure()).isNull();

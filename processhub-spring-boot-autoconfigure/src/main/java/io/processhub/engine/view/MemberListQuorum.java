@@ -97,6 +97,11 @@ public final class MemberListQuorum {
 
 	private @Nullable Long incompleteSince;
 
+	/**
+	 * Whether this node was removed from the list since it last reached all members.
+	 */
+	private boolean removed;
+
 	private @Nullable Long lastStoreReply;
 
 	private long lastTick;
@@ -169,6 +174,7 @@ public final class MemberListQuorum {
 		if (view.hasAllMembers() && view.missingCandidates() == 0 && view.confirmed()) {
 			this.hadQuorum = true;
 			this.incompleteSince = null;
+			this.removed = false;
 			return cluster.withQuorum(true, false);
 		}
 		boolean grace = mayWinSoon(view) && before.quorum();
@@ -187,9 +193,9 @@ public final class MemberListQuorum {
 		// A member can admit a new node before the database has replied to that node
 		boolean withoutStore = (this.lastStoreReply != null)
 				? this.incompleteSince - this.lastStoreReply > GRACE_PERIOD.toNanos() : this.storeFailure != null;
-		boolean isolated = this.reachable.size() == 1 && view.confirmed() && withoutStore;
+		boolean isolated = this.reachable.size() == 1 && !view.hasAllMembers() && view.confirmed() && withoutStore;
 		long missing = view.missing().size() + view.missingCandidates();
-		return !isolated && 2 * missing <= view.required().size() + view.candidates().size()
+		return !this.removed && !isolated && 2 * missing <= view.required().size() + view.candidates().size()
 				&& now - this.incompleteSince < GRACE_PERIOD.toNanos();
 	}
 
@@ -232,6 +238,7 @@ public final class MemberListQuorum {
 		detectMerge();
 		if (stored.version() > this.list.version()) {
 			this.candidates.clear();
+			this.removed |= this.list.members().containsKey(this.local) && !stored.members().containsKey(this.local);
 		}
 		if (stored.version() >= this.list.version()) {
 			this.list = stored;
