@@ -512,7 +512,8 @@ final class HubParts {
 		Takeover takeover = new Takeover(this.context, this.registry, this.synchronizer, this.nodes, this.busy,
 				this.supervisor, this.replicas, ports.monitor(), observer, this.events, this.loads, activator,
 				this.trigger);
-		this.checkpointRestarter = new CheckpointRestarter(this.context, this.registry, this.busy, readiness, takeover);
+		this.checkpointRestarter = new CheckpointRestarter(this.context, this.registry, this.busy, readiness, takeover,
+				this.trigger);
 		this.orphanAssigner = new OrphanAssigner(this.context, this.registry, this.nodes, this.replicas, this.requests,
 				readiness, takeover);
 		this.instances = new InstanceReview(this.context, this.registry, this.directory, this.synchronizer, this.busy,
@@ -537,7 +538,7 @@ final class HubParts {
 				this.diagnosis, this.busy, this.reconciler, this.trigger, settings.migrationBaseTimeout());
 		this.mergeBarrier = new MergeBarrier(this.context, this.nodes, this.requests, this.trigger, this.memberList);
 		Rejoin rejoin = new Rejoin(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
-				this.busy, this.supervisor, ports.membership(), this.mergeBarrier);
+				this.busy, this.supervisor, ports.membership(), this.mergeBarrier, this.registryCatchUp);
 		this.merger = new StateMerger(this.context, this.registry, this.supervisor, this.sender, readiness, rejoin,
 				this.replicated, ports.workers());
 		this.recovery = new Recovery(this.context, this.registry, this.synchronizer, rejoin, this.nodes,

@@ -40,6 +40,12 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 
 	private CellDescriptor descriptor;
 
+	/**
+	 * The highest epoch under which this node is known to have owned the row of the
+	 * process, or 0 if the row has not been checked.
+	 */
+	private long confirmedEpoch;
+
 	private @Nullable NextStart nextStart;
 
 	private @Nullable Instance instance;
@@ -97,6 +103,23 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 
 	synchronized long initialEpoch() {
 		return this.descriptor.initialEpoch();
+	}
+
+	synchronized void rowConfirmed(long initialEpoch, long epoch) {
+		if (initialEpoch == this.descriptor.initialEpoch()) {
+			this.confirmedEpoch = Math.max(this.confirmedEpoch, epoch);
+		}
+	}
+
+	/**
+	 * Return whether a restart must load the state from the store instead of from memory.
+	 * That is the case if a merge has raised the epoch, and the store has not confirmed
+	 * since that this node owns the row. Another side of the network partition may have
+	 * saved a newer state.
+	 */
+	synchronized boolean mustTakeRowAgain() {
+		return type().isStored() && this.nextStart != null && !this.nextStart.isAwaited()
+				&& this.descriptor.epoch() > Math.max(this.descriptor.initialEpoch(), this.confirmedEpoch);
 	}
 
 	synchronized Assignment assignment() {

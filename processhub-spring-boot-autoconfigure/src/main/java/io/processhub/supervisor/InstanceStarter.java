@@ -5,6 +5,8 @@
 
 package io.processhub.supervisor;
 
+import java.time.Duration;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -31,6 +33,10 @@ final class InstanceStarter {
 	}
 
 	void run() {
+		if (this.cell.mustTakeRowAgain()) {
+			RestartHandler.restartFromSavedState(this.cell, Duration.ZERO);
+			return;
+		}
 		UnmergedState unmerged = takeUnmergedState();
 		byte[] unmergedState = (unmerged != null) ? unmerged.state() : null;
 		Instance instance;

@@ -187,6 +187,13 @@ final class NextStart {
 		return current;
 	}
 
+	/**
+	 * Return whether a batch waits for the start, which is not the case for a restart.
+	 */
+	boolean isAwaited() {
+		return this.batch != null;
+	}
+
 	boolean isAwaitedBy(StartBatch other) {
 		return this.batch == other;
 	}

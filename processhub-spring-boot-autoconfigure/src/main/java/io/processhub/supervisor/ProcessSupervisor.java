@@ -647,6 +647,18 @@ public final class ProcessSupervisor {
 	}
 
 	/**
+	 * Record that this node still owned the row of a process after the process had
+	 * received an epoch.
+	 * @param initialEpoch the epoch in the row
+	 */
+	public void rowConfirmed(String id, long initialEpoch, long epoch) {
+		Cell cell = this.context.cells.get(id);
+		if (cell != null) {
+			cell.rowConfirmed(initialEpoch, epoch);
+		}
+	}
+
+	/**
 	 * Return the assignment of a process, or {@code null} if the process is absent.
 	 */
 	public @Nullable Assignment assignment(String id) {

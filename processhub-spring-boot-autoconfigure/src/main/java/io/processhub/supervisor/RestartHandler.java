@@ -259,7 +259,7 @@ final class RestartHandler {
 		NextStart next = this.cell.nextStart();
 		if (next != null && next.isLost() && this.cell.persistence().canFallBackToCheckpoint()
 				&& this.cell.stateWriter().isAvailable()) {
-			restartFromCheckpoint(restarts, delay);
+			restartFromSavedState(this.cell, delay);
 			return;
 		}
 		if (this.cell.restartAfter(restarts, delay)) {
@@ -269,15 +269,14 @@ final class RestartHandler {
 
 	/**
 	 * Terminate the cell and notify the listener, which restarts the process from its
-	 * last checkpoint.
+	 * last checkpoint, or from its row in the store.
 	 */
-	private void restartFromCheckpoint(RestartHistory restarts, Duration delay) {
-		this.context.retainedRestarts.add(this.cell.id, restarts);
+	static void restartFromSavedState(Cell cell, Duration delay) {
+		cell.context.retainedRestarts.add(cell.id, cell.restartHistory());
 		// Mark the cell as fenced (replaced by another instance), so that its queued
 		// messages are forwarded to the next instance
-		this.cell.fence();
-		CellFinalizer.terminate(this.cell, false,
-				(listener) -> listener.stateLost(this.cell.id, this.cell.epoch(), delay));
+		cell.fence();
+		CellFinalizer.terminate(cell, false, (listener) -> listener.stateLost(cell.id, cell.epoch(), delay));
 	}
 
 	private String text(String what) {

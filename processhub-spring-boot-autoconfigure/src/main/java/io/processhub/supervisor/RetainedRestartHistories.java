@@ -12,9 +12,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the restart history of a process over to its next cell. A process that has lost
- * its state is restarted from its last checkpoint in a new cell, which would otherwise
- * reset its backoff. Thread-safe.
+ * Carries the restart history of a process over to its next cell. A process that restarts
+ * from its last checkpoint or from its row gets a new cell, which would otherwise reset
+ * its backoff. Thread-safe.
  */
 final class RetainedRestartHistories {
 

@@ -62,9 +62,9 @@ public interface SupervisorListener {
 	}
 
 	/**
-	 * Called when a process has crashed and its latest state is lost. The process has
-	 * been removed from the supervisor, and the listener must restart it from its last
-	 * checkpoint.
+	 * Called when a process has to restart and its latest state is lost or may be
+	 * outdated. The process has been removed from the supervisor, and the listener must
+	 * restart it from its last checkpoint or from the store.
 	 * @param backoff the backoff before the restart
 	 */
 	default void stateLost(String id, long epoch, Duration backoff) {

@@ -197,6 +197,43 @@ class RecoveryTests {
 	}
 
 	@Test
+	void rejoiningNodeStopsItsInstanceIfTheOtherSideKnowsANewerRecordOfALostSlot() {
+		Member other = this.cluster.join("m2");
+		Member rejoining = this.cluster.join("m3");
+		String id = startOn(rejoining);
+		loseSlotWithAssignmentTo(other, id, 1);
+		this.cluster.rename(rejoining, "m4");
+		this.cluster.run();
+		assertThat(this.cluster.directory().get(id).node()).isEqualTo(other.hub.localNode().id());
+		assertThat(rejoining.parts().supervisor().contains(id)).isFalse();
+	}
+
+	@Test
+	void rejoiningNodeKeepsItsInstanceIfTheOtherSideKnowsAnOlderRecordOfALostSlot() {
+		Member other = this.cluster.join("m2");
+		Member rejoining = this.cluster.join("m3");
+		String id = startOn(rejoining);
+		this.cluster.<Object>await(rejoining.hub.call(id, "add"));
+		loseSlotWithAssignmentTo(other, id, -1);
+		this.cluster.rename(rejoining, "m4");
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(this.cluster.<Object>await(this.first.hub.call(id, "get"))).isEqualTo(1L);
+		assertThat(this.cluster.made).isOne();
+	}
+
+	/**
+	 * Remove the slot of a process, and leave the first node with another assignment.
+	 */
+	private void loseSlotWithAssignmentTo(Member owner, String id, int epochOffset) {
+		ProcessRecord record = this.cluster.directory().get(id);
+		long epoch = record.epoch() + epochOffset;
+		ProcessRecord known = new ProcessRecord(record.spec(), owner.hub.localNode().id(), record.incarnation(), epoch,
+				epoch, record.state(), 0, record.token() + 1, null);
+		this.cluster.slots.remove(Slots.of(id));
+		this.first.parts().registry().replace(Slots.of(id), List.of(known), epoch);
+	}
+
+	@Test
 	void memberThatDoesNotRunTheHubIsNotWaitedFor() {
 		this.cluster.join("m2");
 		this.cluster.begin("stranger");

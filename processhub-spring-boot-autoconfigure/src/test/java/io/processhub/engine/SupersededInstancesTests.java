@@ -92,6 +92,33 @@ class SupersededInstancesTests {
 	}
 
 	@Test
+	void crashBeforeTheCheckOfARenewedAssignmentRestartsFromTheRow() {
+		long epoch = takeRowElsewhere();
+		this.cluster.storeAway = true;
+		renewAssignment();
+		crash();
+		assertThat(this.cluster.made).isOne();
+		this.cluster.storeAway = false;
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertRestartedAbove(epoch);
+	}
+
+	@Test
+	void crashAfterTheCheckOfARenewedAssignmentRestartsWithoutTheStore() {
+		renewAssignment();
+		this.cluster.advance(Duration.ofSeconds(2));
+		this.cluster.storeAway = true;
+		crash();
+		assertThat(this.cluster.made).isEqualTo(2);
+	}
+
+	private void crash() {
+		this.cluster.advance(Duration.ofMillis(100));
+		this.member.hub.send(this.id, "crash");
+		this.cluster.advance(Duration.ofSeconds(2));
+	}
+
+	@Test
 	void checkIsRepeatedAfterAnOutageOfTheStore() {
 		long epoch = takeRowElsewhere();
 		this.cluster.storeAway = true;

@@ -90,6 +90,12 @@ class IsolationSimulationTests {
 	}
 
 	@Test
+	void rejoiningNodeDoesNotResumeAnOutdatedInstanceIfItsNewSideHasLostTheSlot() {
+		SimulationPlan plan = slowWorkers(Durability.NONE, false);
+		assertThat(SimulationRun.of(plan.course(1799083554), plan).failure()).isNull();
+	}
+
+	@Test
 	void invariantsHoldIfTheLastCopyOfAStateIsReadAndThenLostDuringAMerge() {
 		SimulationPlan plan = slowWorkers(Durability.CLUSTER, false);
 		assertThat(SimulationRun.of(plan.course(1798875971), plan).failure()).isNull();

@@ -20,6 +20,8 @@ import org.springframework.boot.logging.LoggingSystem;
 
 import io.processhub.annotation.Durability;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Random courses of events over a simulated cluster, for some {@link Seeds}.
  * <p>
@@ -122,14 +124,24 @@ class SimulationTests {
 	@ParameterizedTest
 	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
 	void invariantsHoldWhileStatesAreSaved(Durability durability) {
-		checkInvariants(new SimulationPlan() {
+		checkInvariants(planWith(durability), seeds() / 3);
+	}
+
+	@Test
+	void supersededInstanceRestartsFromItsRowIfAMergeHasRaisedItsEpoch() {
+		SimulationPlan plan = planWith(Durability.STORE);
+		assertThat(SimulationRun.of(plan.course(1799083535), plan).failure()).isNull();
+	}
+
+	private static SimulationPlan planWith(Durability durability) {
+		return new SimulationPlan() {
 
 			@Override
 			Durability durability() {
 				return durability;
 			}
 
-		}, seeds() / 3);
+		};
 	}
 
 	/**

@@ -8,8 +8,10 @@ package io.processhub.engine.heal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +29,7 @@ import io.processhub.directory.SlotReply;
 import io.processhub.directory.Slots;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.InstanceCheck;
+import io.processhub.engine.records.RegistryCatchUp;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
@@ -62,6 +65,8 @@ public final class Rejoin {
 
 	private final MergeBarrier barrier;
 
+	private final RegistryCatchUp catchUp;
+
 	/**
 	 * The records that this node knew before the partition healed and that are missing
 	 * from the directory of the side that it has joined.
@@ -75,7 +80,8 @@ public final class Rejoin {
 	private volatile Set<String> nodesAtMerge = Set.of();
 
 	public Rejoin(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
-			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Membership membership, MergeBarrier barrier) {
+			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Membership membership, MergeBarrier barrier,
+			RegistryCatchUp catchUp) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -85,6 +91,7 @@ public final class Rejoin {
 		this.supervisor = supervisor;
 		this.membership = membership;
 		this.barrier = barrier;
+		this.catchUp = catchUp;
 	}
 
 	/**
@@ -100,28 +107,74 @@ public final class Rejoin {
 		return this.barrier.isAuthoritative().thenCompose((authoritative) -> reload(member, authoritative));
 	}
 
+	/**
+	 * Read the directory, and add the records of this node. If a slot may have lost the
+	 * record of a local process, another node is first asked to restore it. An outdated
+	 * instance would otherwise count as assigned until the newer record is restored.
+	 */
 	private CompletionStage<Void> reload(String member, boolean authoritative) {
 		this.missingRecords.clear();
 		return this.directory.readAllUnchecked().thenCompose((replies) -> {
-			Map<Integer, List<ProcessRecord>> rejoining = new HashMap<>();
-			Map<Integer, Map<String, Long>> removed = new HashMap<>();
-			// After a first reload, the registry may have outdated records of the other
-			// side
-			boolean ownRecords = !this.directory.isCurrent(this.directory.generation());
-			Set<String> replacing = (authoritative && ownRecords) ? protectedProcesses() : Set.of();
-			replies.forEach((slot, reply) -> {
-				Map<String, Long> tombstones = this.registry.removed(slot);
-				removed.put(slot, tombstones);
-				rejoining.put(slot, running(slot, present(reply, tombstones), replacing));
-			});
-			return this.directory.rejoin(rejoining, removed, replacing, member).thenAccept((rejoined) -> {
-				rejoining.values().forEach((records) -> this.synchronizer.addTombstones(records, rejoined));
-				replies.forEach((slot, reply) -> replace(slot, reply, rejoined, removed.getOrDefault(slot, Map.of())));
-				this.nodesAtMerge = Set.copyOf(this.nodes.cluster().nodesById().keySet());
-				this.directory.markLoaded(member);
-				this.nodes.memberList().registryReloaded(member);
-			}).thenCompose((replaced) -> addEarlierTombstones(replies.keySet()));
+			List<ProcessRecord> absent = absentFromIncompleteSlots(replies);
+			if (absent.isEmpty()) {
+				return addOwnRecords(member, authoritative, replies, Set.of());
+			}
+			return this.catchUp.requestRepair((slot) -> Objects.requireNonNull(replies.get(slot)).digest())
+				.thenCompose((slots) -> this.directory.readAllUnchecked())
+				.thenCompose((repaired) -> addOwnRecords(member, authoritative, repaired,
+						newerThanRestored(absent, repaired)));
 		});
+	}
+
+	/**
+	 * Return the records of the running processes that are absent from a slot that is
+	 * blank or has lost records.
+	 */
+	private List<ProcessRecord> absentFromIncompleteSlots(Map<Integer, SlotReply> replies) {
+		List<ProcessRecord> absent = new ArrayList<>();
+		replies.forEach((slot, reply) -> {
+			if (reply.revision() == 0 || reply.incompleteUpToRevision() > 0) {
+				absent.addAll(running(slot, reply.records(), Set.of()));
+			}
+		});
+		return absent;
+	}
+
+	/**
+	 * Return the ids of the given records for which the repair has restored an earlier
+	 * assignment to another node. These processes have moved here during the partition.
+	 */
+	private static Set<String> newerThanRestored(List<ProcessRecord> own, Map<Integer, SlotReply> repaired) {
+		Map<String, ProcessRecord> restored = new HashMap<>();
+		repaired.values().forEach((reply) -> reply.records().forEach((record) -> restored.put(record.id(), record)));
+		return own.stream().filter((record) -> {
+			ProcessRecord other = restored.get(record.id());
+			return other != null && record.replicaNumber() == 0 && other.incarnation() == record.incarnation()
+					&& other.epoch() < record.epoch() && !other.node().equals(record.node());
+		}).map(ProcessRecord::id).collect(Collectors.toSet());
+	}
+
+	private CompletionStage<Void> addOwnRecords(String member, boolean authoritative, Map<Integer, SlotReply> replies,
+			Set<String> newer) {
+		Map<Integer, List<ProcessRecord>> rejoining = new HashMap<>();
+		Map<Integer, Map<String, Long>> removed = new HashMap<>();
+		Set<String> replacing = new HashSet<>(newer);
+		// After a first reload, the registry may have outdated records of the other side
+		if (authoritative && !this.directory.isCurrent(this.directory.generation())) {
+			replacing.addAll(protectedProcesses());
+		}
+		replies.forEach((slot, reply) -> {
+			Map<String, Long> tombstones = this.registry.removed(slot);
+			removed.put(slot, tombstones);
+			rejoining.put(slot, running(slot, present(reply, tombstones), replacing));
+		});
+		return this.directory.rejoin(rejoining, removed, replacing, member).thenAccept((rejoined) -> {
+			rejoining.values().forEach((records) -> this.synchronizer.addTombstones(records, rejoined));
+			replies.forEach((slot, reply) -> replace(slot, reply, rejoined, removed.getOrDefault(slot, Map.of())));
+			this.nodesAtMerge = Set.copyOf(this.nodes.cluster().nodesById().keySet());
+			this.directory.markLoaded(member);
+			this.nodes.memberList().registryReloaded(member);
+		}).thenCompose((replaced) -> addEarlierTombstones(replies.keySet()));
 	}
 
 	/**

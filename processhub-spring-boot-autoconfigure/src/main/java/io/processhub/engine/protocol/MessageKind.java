@@ -191,8 +191,8 @@ public enum MessageKind {
 	PARTIAL_ANSWER,
 
 	/**
-	 * Carries the registry digests of a joining node. The receiver restores the lost
-	 * records of the slots that differ, and replies with these slots.
+	 * Carries the digests that a joining or rejoining node has loaded. The receiver
+	 * restores the lost records of the slots that differ, and replies with these slots.
 	 */
 	REPAIR,
 

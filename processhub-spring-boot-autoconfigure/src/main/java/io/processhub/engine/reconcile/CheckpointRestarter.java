@@ -13,6 +13,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
+import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.registry.Registry;
 import io.processhub.time.Backoff;
 
@@ -20,7 +21,8 @@ import io.processhub.time.Backoff;
  * Restarts local processes from their last checkpoint after they have crashed and lost
  * their state. The directory holds the checkpoint, and returns it when a process gets a
  * new assignment. To obtain the checkpoint, this node therefore assigns the process to
- * itself again, as it would in a failover.
+ * itself again, as it would in a failover. A stored process whose state may be outdated
+ * takes its row again in the same way.
  */
 public final class CheckpointRestarter {
 
@@ -36,13 +38,16 @@ public final class CheckpointRestarter {
 
 	private final Takeover takeover;
 
+	private final ReconcileTrigger trigger;
+
 	public CheckpointRestarter(HubContext context, Registry registry, BusyIds busy, NodeReadiness readiness,
-			Takeover takeover) {
+			Takeover takeover, ReconcileTrigger trigger) {
 		this.context = context;
 		this.registry = registry;
 		this.busy = busy;
 		this.readiness = readiness;
 		this.takeover = takeover;
+		this.trigger = trigger;
 	}
 
 	/**
@@ -55,8 +60,9 @@ public final class CheckpointRestarter {
 		this.busy.mark(Set.of(id));
 		this.context.later(backoff, () -> {
 			ProcessRecord record = this.registry.on(this.context.node().id(), id);
-			if (record == null || record.epoch() != epoch || !this.readiness.isRunning()) {
+			if (record == null || record.epoch() != epoch || !this.readiness.mayAct()) {
 				this.busy.unmark(Set.of(id));
+				this.trigger.sweep();
 				return;
 			}
 			this.takeover.claim(Map.of(id, record)).whenComplete((claimed, failure) -> {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.IntToLongFunction;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,8 @@ import io.processhub.wire.WireWriter;
  * Completes the registry of a joining node. If the directory has just lost every copy of
  * a slot, only the registries of older nodes have its records, and the new node would
  * start an existing process a second time. Before it accepts processes, the new node
- * therefore asks the oldest node to repair the slots in which their registries differ.
+ * therefore asks the oldest node to repair the slots in which their registries differ. A
+ * node that rejoins after a network partition requests the same repair.
  */
 public final class RegistryCatchUp {
 
@@ -60,16 +62,26 @@ public final class RegistryCatchUp {
 	 * cannot prevent the start. The periodic synchronization then repairs the slots
 	 */
 	public CompletionStage<?> run() {
+		return requestRepair(this.registry::digest).thenCompose(this.synchronizer::fetch)
+			.handle((loaded, failure) -> true);
+	}
+
+	/**
+	 * Ask the oldest other node to repair the slots in which its registry differs from
+	 * the given digests.
+	 * @return completes with those slots, or with none if no node has replied
+	 */
+	public CompletionStage<List<Integer>> requestRepair(IntToLongFunction digests) {
 		Cluster cluster = this.nodes.cluster();
 		String oldest = oldestOther(cluster);
 		if (oldest == null || cluster.protocol() < Protocol.REGISTRY_CATCH_UP) {
-			return CompletableFuture.completedStage(true);
+			return CompletableFuture.completedStage(List.of());
 		}
 		return this.requests
 			.ask(oldest, MessageKind.REPAIR, Slots.COUNT * Long.BYTES, TIMEOUT,
-					(writer) -> Slots.all().forEach((slot) -> writer.writeLong(this.registry.digest(slot))))
-			.thenCompose((reply) -> this.synchronizer.fetch(readSlots(reply)))
-			.handle((loaded, failure) -> true);
+					(writer) -> Slots.all().forEach((slot) -> writer.writeLong(digests.applyAsLong(slot))))
+			.thenApply(RegistryCatchUp::readSlots)
+			.exceptionally((failure) -> List.of());
 	}
 
 	private @Nullable String oldestOther(Cluster cluster) {
@@ -83,7 +95,7 @@ public final class RegistryCatchUp {
 	}
 
 	/**
-	 * Handle the request of a joining node.
+	 * Handle the request of a node that joins or rejoins.
 	 * @return the body of the reply
 	 */
 	public CompletionStage<Consumer<WireWriter>> requested(WireReader request) {

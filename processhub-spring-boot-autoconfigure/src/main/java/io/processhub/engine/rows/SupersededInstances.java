@@ -116,6 +116,7 @@ public final class SupersededInstances {
 
 	private CompletionStage<?> checkBatch() {
 		Map<String, Long> taken = new HashMap<>();
+		Map<String, Long> assigned = new HashMap<>();
 		Iterator<String> ids = this.pending.iterator();
 		while (ids.hasNext() && taken.size() < StoredProcesses.BATCH) {
 			String id = ids.next();
@@ -123,13 +124,16 @@ public final class SupersededInstances {
 			long epoch = this.supervisor.initialEpoch(id);
 			if (epoch != 0) {
 				taken.put(id, epoch);
+				ProcessRecord record = this.registry.on(this.context.node().id(), id);
+				assigned.put(id, (record != null) ? record.epoch() : epoch);
 			}
 		}
 		if (taken.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
 		return this.store.attempt((store) -> readEpochs(store, taken.keySet()))
-			.thenAccept((rows) -> taken.forEach((id, epoch) -> compare(id, epoch, rows.get(id))))
+			.thenAccept((rows) -> taken
+				.forEach((id, epoch) -> compare(id, epoch, assigned.getOrDefault(id, epoch), rows.get(id))))
 			.exceptionallyCompose((failure) -> {
 				this.pending.addAll(taken.keySet());
 				return this.context.retry(BACKOFF, () -> CompletableFuture.completedStage(null));
@@ -149,7 +153,7 @@ public final class SupersededInstances {
 		return epochs;
 	}
 
-	private void compare(String id, long takenEpoch, @Nullable Long rowEpoch) {
+	private void compare(String id, long takenEpoch, long assignedEpoch, @Nullable Long rowEpoch) {
 		if (rowEpoch == null) {
 			this.context.later(STOP_GRACE_PERIOD, () -> {
 				if (this.registry.on(this.context.node().id(), id) != null) {
@@ -159,6 +163,9 @@ public final class SupersededInstances {
 		}
 		else if (rowEpoch > takenEpoch) {
 			stop(id, takenEpoch);
+		}
+		else {
+			this.supervisor.rowConfirmed(id, rowEpoch, assignedEpoch);
 		}
 	}
 
