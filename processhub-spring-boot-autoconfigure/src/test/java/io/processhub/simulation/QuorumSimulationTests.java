@@ -142,6 +142,12 @@ class QuorumSimulationTests {
 		assertThat(SimulationRun.of(plan.course(1798979455), plan).failure()).isNull();
 	}
 
+	@Test
+	void stateIsHandedOverIfAFailoverStartsItsProcessDuringAShutdown() {
+		SimulationPlan plan = QuorumPlan.majority(Durability.AUTO, 3);
+		assertThat(SimulationRun.of(plan.course(1799090370), plan).failure()).isNull();
+	}
+
 	private static QuorumPlan churn(PartitionToleranceStrategy quorum) {
 		return new QuorumPlan(Durability.CLUSTER, 3, quorum) {
 

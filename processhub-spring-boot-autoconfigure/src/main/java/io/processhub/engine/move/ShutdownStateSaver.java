@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -174,7 +175,9 @@ public final class ShutdownStateSaver {
 
 		private final ShutdownDeadline deadline;
 
-		private final Deque<String> remaining = new ArrayDeque<>(ShutdownStateSaver.this.supervisor.ids());
+		private final Set<String> known = new HashSet<>();
+
+		private final Deque<String> remaining = new ArrayDeque<>();
 
 		private final List<CompletableFuture<?>> batches = new ArrayList<>();
 
@@ -192,6 +195,10 @@ public final class ShutdownStateSaver {
 
 		void step() {
 			this.batches.removeIf(CompletableFuture::isDone);
+			if (this.remaining.isEmpty()) {
+				// A failover that was in progress can still start processes here
+				ShutdownStateSaver.this.supervisor.ids().stream().filter(this.known::add).forEach(this.remaining::add);
+			}
 			if ((this.remaining.isEmpty() && this.batches.isEmpty()) || this.deadline.hasPassed()) {
 				this.done.complete(null);
 				return;
