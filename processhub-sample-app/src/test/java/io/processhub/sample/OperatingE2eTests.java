@@ -52,8 +52,9 @@ class OperatingE2eTests {
 		SampleCluster.await(Duration.ofSeconds(20))
 			.untilAsserted(() -> assertThat(asked.get("/actuator/processhub/default/processes/" + id).body())
 				.contains("Taken over by " + asked.name() + ", because " + other.name() + " was lost"));
-		assertThat(asked.get("/actuator/prometheus").body())
-			.containsPattern("processhub_starts_total\\{[^}]*cause=\"taken-over\"[^}]*outcome=\"started\"[^}]*} [1-9]");
+		SampleCluster.await(Duration.ofSeconds(20))
+			.untilAsserted(() -> assertThat(asked.get("/actuator/prometheus").body()).containsPattern(
+					"processhub_starts_total\\{[^}]*cause=\"taken-over\"[^}]*outcome=\"started\"[^}]*} [1-9]"));
 	}
 
 }

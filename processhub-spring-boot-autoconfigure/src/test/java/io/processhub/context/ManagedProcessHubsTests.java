@@ -129,6 +129,7 @@ class ManagedProcessHubsTests {
 		this.hubs.stop(callbacks::incrementAndGet);
 		assertThat(callbacks).hasValue(0);
 		this.first.started.complete(null);
+		Awaitility.await().until(() -> !starter.isAlive());
 		assertThat(callbacks).hasValue(1);
 		assertThat(this.events).containsExactly("start first", "stop first");
 	}

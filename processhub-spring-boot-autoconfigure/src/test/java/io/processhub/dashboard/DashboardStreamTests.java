@@ -160,8 +160,11 @@ class DashboardStreamTests {
 	void hubThatFailsIsShownWhenItWorksAgain() throws Exception {
 		Iterator<String> messages = messages(open());
 		messages.next();
-		given(this.hub.operations.isPartitioned()).willThrow(new IllegalStateException("for this test"))
-			.willReturn(true);
+		// The feed must not call the mock while it is being stubbed
+		synchronized (this.feed) {
+			given(this.hub.operations.isPartitioned()).willThrow(new IllegalStateException("for this test"))
+				.willReturn(true);
+		}
 		assertThat(JsonPath.<Boolean>read(messages.next(), "$.partitioned")).isTrue();
 	}
 

@@ -125,6 +125,8 @@ class TracingIntegrationTests {
 		this.second.stop();
 		Awaitility.await()
 			.untilAsserted(() -> assertThat(this.there.spans).anyMatch((span) -> "migration".equals(span.tag("kind"))));
+		Awaitility.await()
+			.until(() -> this.here.spans.stream().anyMatch((span) -> "handover of processes".equals(span.name())));
 		List<MutableSpan> moves = this.there.spans.stream()
 			.filter((span) -> "migration".equals(span.tag("kind")))
 			.toList();

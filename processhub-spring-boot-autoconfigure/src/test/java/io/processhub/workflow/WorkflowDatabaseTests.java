@@ -542,9 +542,9 @@ class WorkflowDatabaseTests {
 		@ValueSource(booleans = { false, true })
 		void postgresqlLimitsHowLongASilentNodeLocksAProcess(boolean transactional) {
 			assumeTrue(this.setup.isPostgresql(), "Only PostgreSQL has this setting");
-			String id = "listed-" + this.name;
-			log(id);
-			this.cluster.move(id, 0);
+			// A process whose id is not started on demand is never passivated
+			String id = "resident-" + this.name;
+			startOnFirstNode(ProcessSpec.of(id, "listed"));
 			List<String> timeouts = new CopyOnWriteArrayList<>();
 			Steps.Step readTimeout = (run) -> timeouts.add(this.cluster.bean(JdbcTemplate.class)
 				.queryForObject("SHOW idle_in_transaction_session_timeout", String.class));

@@ -142,7 +142,7 @@ class StoreConnectionsTests {
 		given(driver.getConnection()).willReturn(connection);
 		try (HikariDataSource application = new HikariDataSource()) {
 			application.setDataSource(driver);
-			application.setConnectionTimeout(250);
+			application.setConnectionTimeout(LONG.toMillis());
 			try (StoreConnections connections = StoreConnections.to(application, TABLE)) {
 				for (int i = 0; i < times; i++) {
 					connections.dataSource().getConnection().close();

@@ -197,7 +197,7 @@ class HazelcastClusterTests {
 		String localB = b.membership().local();
 		assertThat(a.membership().members()).containsExactlyInAnyOrder(localA, localB);
 		assertThat(List.of(localA, localB)).isNotEqualTo(before);
-		assertThat(told).hasValueGreaterThanOrEqualTo(2);
+		Awaitility.await().untilAsserted(() -> assertThat(told).hasValueGreaterThanOrEqualTo(2));
 		for (HazelcastInstance each : List.of(this.members.instance(0), this.members.instance(1))) {
 			assertThat(each.getConfig().findMapConfig("processhub.hub.directory").getInMemoryFormat())
 				.isEqualTo(InMemoryFormat.OBJECT);

@@ -119,15 +119,18 @@ class OutboxTests {
 
 	@Test
 	void overdueBatchHoldsItsOwnKeysOnly() {
-		Outbox outbox = outbox(new Limits(100, 1000, this.memory), this::ship);
+		AtomicLong now = new AtomicLong();
+		Outbox outbox = new Outbox(new Limits(100, 1000, this.memory), this::ship, this.timer, now::get, false);
 		outbox.send(1, new byte[] { 0 });
 		outbox.send(1, new byte[] { 1 });
 		outbox.send(2, new byte[] { 2 });
 		outbox.send(1, new byte[] { 3 });
 		outbox.send(3, new byte[] { 4 });
+		now.addAndGet(TimeUnit.SECONDS.toNanos(1));
 		await(2);
 		assertThat(contents()).isEqualTo(List.of(List.of(0), List.of(2, 4)));
 		bringBack(0);
+		now.addAndGet(TimeUnit.SECONDS.toNanos(1));
 		await(3);
 		assertThat(contents().get(2)).isEqualTo(List.of(1, 3));
 	}
