@@ -118,7 +118,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	 * saved a newer state.
 	 */
 	synchronized boolean mustTakeRowAgain() {
-		return type().isStored() && this.nextStart != null && !this.nextStart.isAwaited()
+		return this.persistence.storeCommits() != null && this.nextStart != null && !this.nextStart.isAwaited()
 				&& this.descriptor.epoch() > Math.max(this.descriptor.initialEpoch(), this.confirmedEpoch);
 	}
 
