@@ -113,9 +113,9 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 
 	/**
 	 * Return whether a restart must load the state from the store instead of from memory.
-	 * That is the case if a merge has raised the epoch, and the store has not confirmed
-	 * since that this node owns the row. Another side of the network partition may have
-	 * saved a newer state.
+	 * The epoch of a running process can increase when a network partition heals. The
+	 * other side may have saved a newer state, so the state in memory is trusted again
+	 * only after this node has verified that it still owns the database row.
 	 */
 	synchronized boolean mustTakeRowAgain() {
 		return this.persistence.storeCommits() != null && this.nextStart != null && !this.nextStart.isAwaited()

@@ -127,8 +127,8 @@ public final class Rejoin {
 	}
 
 	/**
-	 * Return the records of the running processes that are absent from a slot that is
-	 * blank or has lost records.
+	 * Return the records that this node would write to slots that are blank or have lost
+	 * records.
 	 */
 	private List<ProcessRecord> absentFromIncompleteSlots(Map<Integer, SlotReply> replies) {
 		List<ProcessRecord> absent = new ArrayList<>();
