@@ -35,6 +35,8 @@ import io.processhub.testing.transaction.ServerSetups;
 import io.processhub.testing.transaction.TransactionSetup;
 
 import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 /**
@@ -78,7 +80,7 @@ class DeferredCancellationTests {
 				entry("cancel-commit-commit", List.of(1)), entry("cancel-cancel-commit", List.of(2)),
 				entry("cancel-commit-cancel", List.of()), entry("cancel-send-commit", List.of(1)),
 				entry("cancel-send-cancel-commit", List.of(3)), entry("send-cancel-commit", List.of(2)),
-				entry("cancel-sendNow-cancel-commit", List.of()), entry("replace-cancel-commit", List.of(2)),
+				entry("cancel-sendNow-commit", List.of()), entry("replace-cancel-commit", List.of(2)),
 				entry("replace-cancel-rollback", List.of()), entry("replace-cancel-rollback-commit", List.of(3)),
 				entry("cancel-nested", List.of(1)), entry("replace-cancel-nested", List.of(2)));
 
@@ -89,8 +91,7 @@ class DeferredCancellationTests {
 
 		@Test
 		void stepsTakeEffectInTheirOrder() throws IOException {
-			try (DatabaseCluster started = new DatabaseCluster(this.setup, 1,
-					(node) -> node.register(MessageTransactionTests.Application.class, AtomicJournal.class))) {
+			try (DatabaseCluster started = start()) {
 				this.cluster = started;
 				Map<String, List<Integer>> scripts = new TreeMap<>(SCRIPTS);
 				// JpaTransactionManager does not support nested transactions
@@ -100,6 +101,27 @@ class DeferredCancellationTests {
 						.as("%s of %s", script, sender)
 						.isEqualTo(remaining.stream().map((step) -> "stored-" + step).toList()))));
 			}
+		}
+
+		@Test
+		void transactionAfterAnUndelayedMessageAndItsCancellationIsRefusedOnlyIfBothAreHeld() throws IOException {
+			try (DatabaseCluster started = start()) {
+				this.cluster = started;
+				assertThat(run("stored-sender", "sendNow-cancel-commit")).containsExactly("stored-2");
+				assertThat(run("stored-sender", "cancel-sendNow-cancel-commit")).isEmpty();
+				for (String script : List.of("sendNow-cancel-commit", "cancel-sendNow-cancel-commit",
+						"sendNow-cancel-send-commit")) {
+					assertThatException().as(script)
+						.isThrownBy(() -> run("atomic-sender", script))
+						.withStackTraceContaining("Use another key, or run all three steps in one transaction");
+					assertThat(removeMessages("atomic-sender" + script)).as(script).containsExactly("stored-old");
+				}
+			}
+		}
+
+		private DatabaseCluster start() throws IOException {
+			return new DatabaseCluster(this.setup, 1,
+					(node) -> node.register(MessageTransactionTests.Application.class, AtomicJournal.class));
 		}
 
 		/**
@@ -130,6 +152,15 @@ class DeferredCancellationTests {
 				}
 			});
 			hub.call(sender, "run").join();
+			return removeMessages(key);
+		}
+
+		/**
+		 * Cancel the delayed message with a key.
+		 * @return the recipients of all delayed messages before the cancellation
+		 */
+		private List<String> removeMessages(String key) {
+			ProcessHubOperations hub = this.cluster.bean(ProcessHubOperations.class);
 			List<MessageInfo> remaining = hub.messages(MessageQuery.of(MessageStatus.DELAYED)).join().items();
 			hub.cancelMessage(key).join();
 			return remaining.stream().map(MessageInfo::processId).toList();

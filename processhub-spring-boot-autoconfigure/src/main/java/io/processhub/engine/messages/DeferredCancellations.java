@@ -50,7 +50,7 @@ final class DeferredCancellations {
 
 	/**
 	 * Record a held message whose effect a later cancellation does not undo. A
-	 * transaction then leaves all deferred writes of the key in their order.
+	 * transaction then cannot carry out the deferred writes of the key.
 	 */
 	void onOtherMessage(String sender, String key, CompletionStage<?> ended) {
 		append(new SenderKey(sender, key), new Write(Kind.OTHER_MESSAGE, ended, (skip) -> {
@@ -82,6 +82,8 @@ final class DeferredCancellations {
 	 * Add a message to a transaction, after the deferred cancellation of its key, if any.
 	 * @param sender the process whose handler sends the message, if any
 	 * @return the result of {@link MessageTransaction#add}
+	 * @throws IllegalStateException if the transaction cannot carry out a deferred
+	 * cancellation, which would then delete the message
 	 */
 	CompletionStage<Boolean> send(MessageTransaction transaction, String hub, @Nullable String sender,
 			NewMessage message) {
@@ -91,6 +93,14 @@ final class DeferredCancellations {
 		}
 		SenderKey senderKey = new SenderKey(sender, key);
 		Write earlier = this.writes.get(senderKey);
+		if (earlier != null && earlier.kind() == Kind.BLOCKED_CANCELLATION) {
+			throw new IllegalStateException(
+					("The message with the key '%s' cannot be sent in a transaction, because the "
+							+ "handler of process '%s' has sent an undelayed message with that key and cancelled the key, both "
+							+ "outside a transaction. That cancellation is committed after the handler, and would delete this "
+							+ "message. Use another key, or run all three steps in one transaction")
+						.formatted(key, sender));
+		}
 		if (earlier == null || earlier.kind() != Kind.CANCELLATION) {
 			return transaction.add(hub, message);
 		}
@@ -115,7 +125,23 @@ final class DeferredCancellations {
 
 	private enum Kind {
 
-		CANCELLATION, DELAYED_MESSAGE, OTHER_MESSAGE
+		CANCELLATION, DELAYED_MESSAGE, OTHER_MESSAGE,
+
+		/**
+		 * A cancellation that has to follow an {@link #OTHER_MESSAGE}.
+		 */
+		BLOCKED_CANCELLATION;
+
+		/**
+		 * Return the kind of a sequence of writes that ends with a write of this kind.
+		 */
+		Kind after(Kind earlier) {
+			return switch (earlier) {
+				case CANCELLATION, DELAYED_MESSAGE -> this;
+				case OTHER_MESSAGE -> (this == CANCELLATION) ? BLOCKED_CANCELLATION : earlier;
+				case BLOCKED_CANCELLATION -> earlier;
+			};
+		}
 
 	}
 
@@ -125,8 +151,7 @@ final class DeferredCancellations {
 	private record Write(Kind kind, CompletionStage<?> ended, Consumer<Boolean> skipped) {
 
 		Write after(Write earlier) {
-			return new Write((earlier.kind == Kind.OTHER_MESSAGE) ? earlier.kind : this.kind, this.ended,
-					earlier.skipped.andThen(this.skipped));
+			return new Write(this.kind.after(earlier.kind), this.ended, earlier.skipped.andThen(this.skipped));
 		}
 
 	}
