@@ -225,7 +225,7 @@ final class HandlerInvocation {
 		if (!handler.isReadOnly() && !(this.envelope instanceof Tick)
 				&& this.context.stateMonitor.isRefused(this.cell.id, method)) {
 			return finishMessage(Outcome.undeliverable(this.context, this.cell.id, this.envelope,
-					this.context.stateMonitor.refuse(this.instance)));
+					this.context.stateMonitor.refuse(this.instance, this.envelope)));
 		}
 		RecordedReply recorded = findReply(handler);
 		if (recorded != null) {

@@ -15,6 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.MailboxFullException;
+import io.processhub.ProcessHubException;
+import io.processhub.ProcessUnavailableException;
 import io.processhub.diagnostics.MethodStatistics;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.memory.ObjectSize;
@@ -153,12 +155,16 @@ final class StateSerializationMonitor {
 
 	/**
 	 * Create the exception for a message whose method is {@linkplain #isRefused refused}.
+	 * A retried call does not get a {@link MailboxFullException}, because that exception
+	 * guarantees that no instance has handled the call.
 	 */
-	MailboxFullException refuse(Instance instance) {
+	ProcessHubException refuse(Instance instance, Envelope envelope) {
 		recheckLater(instance);
-		return new MailboxFullException(this.context.hub, instance.id(), this.context.describe(instance.id(),
+		String text = this.context.describe(instance.id(),
 				"its state is too large to be copied, so methods that have enlarged the state are refused. "
-						+ "Shrink or split the state, raise processhub.messages.memory-limit, or use durable = NONE"));
+						+ "Shrink or split the state, raise processhub.messages.memory-limit, or use durable = NONE");
+		return envelope.isRetried() ? new ProcessUnavailableException(this.context.hub, instance.id(), text)
+				: new MailboxFullException(this.context.hub, instance.id(), text);
 	}
 
 	/**

@@ -14,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.MailboxFullException;
+import io.processhub.ProcessUnavailableException;
 import io.processhub.RestartPolicy;
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.OnMessage;
@@ -86,6 +87,18 @@ class OversizedStateTests {
 		copy();
 		this.fixture.ask("p", 1);
 		assertThatThrownBy(() -> this.fixture.ask("p", 1)).hasCauseInstanceOf(MailboxFullException.class);
+	}
+
+	@Test
+	void retriedCallOfARefusedMethodIsNotReportedAsUnhandled() {
+		start("p", Durability.AUTO);
+		this.fixture.ask("p", 130);
+		copy();
+		this.fixture.ask("p", 1);
+		TestEnvelope retried = this.fixture.call("p", 1);
+		retried.markRetried();
+		this.fixture.run();
+		assertThatThrownBy(retried.answer::join).cause().isExactlyInstanceOf(ProcessUnavailableException.class);
 	}
 
 	@Test
