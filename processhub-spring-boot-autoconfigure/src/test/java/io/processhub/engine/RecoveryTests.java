@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.HubFuture;
 import io.processhub.ProcessSpec;
@@ -47,6 +49,25 @@ class RecoveryTests {
 		assertThat(this.cluster.sent(MessageKind.ANNOUNCE)).isNotEmpty();
 		assertThat(this.cluster.<Object>await(answer)).isEqualTo(1L);
 		assertThat(second.hub.nodes()).hasSize(2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void rejoiningNodeDoesNotResumeAStoppedProcessOfALostSlot(boolean outdatedCopyMerged) {
+		Member second = this.cluster.join("m2");
+		String id = this.cluster.startOn(second);
+		int slot = Slots.of(id);
+		ProcessRecord record = this.cluster.directory().get(id);
+		Slot outdated = this.cluster.copyOfSlots().get(slot);
+		this.first.parts().registry().apply(RegistryChange.removal(id, record.revision() + 1, record.incarnation()));
+		this.cluster.slots.remove(slot);
+		this.cluster.rename(second, "m3");
+		if (outdatedCopyMerged) {
+			this.cluster.slots.get(slot).merge(outdated);
+		}
+		this.cluster.advance(Duration.ofMillis(outdatedCopyMerged ? 20_000 : 100));
+		assertThat(this.cluster.directory()).doesNotContainKey(id);
+		assertThat(second.parts().supervisor().contains(id)).isFalse();
 	}
 
 	@Test

@@ -109,8 +109,9 @@ public final class Rejoin {
 
 	/**
 	 * Read the directory, and add the records of this node. If a slot may have lost the
-	 * record of a local process, another node is first asked to restore it. An outdated
-	 * instance would otherwise count as assigned until the newer record is restored.
+	 * record of a local process, another node is first asked to restore that record or
+	 * its tombstone. An outdated instance would otherwise count as assigned until the
+	 * newer record is restored.
 	 */
 	private CompletionStage<Void> reload(String member, boolean authoritative) {
 		this.missingRecords.clear();
@@ -119,7 +120,12 @@ public final class Rejoin {
 			if (absent.isEmpty()) {
 				return addOwnRecords(member, authoritative, replies, Set.of());
 			}
-			return this.catchUp.requestRepair((slot) -> Objects.requireNonNull(replies.get(slot)).digest())
+			// A digest does not cover tombstones, so invert it to force the repair
+			Set<Integer> suspect = absent.stream().map((record) -> Slots.of(record.id())).collect(Collectors.toSet());
+			return this.catchUp.requestRepair((slot) -> {
+				long digest = Objects.requireNonNull(replies.get(slot)).digest();
+				return suspect.contains(slot) ? ~digest : digest;
+			})
 				.thenCompose((slots) -> this.directory.readAllUnchecked())
 				.thenCompose((repaired) -> addOwnRecords(member, authoritative, repaired,
 						newerThanRestored(absent, repaired)));

@@ -424,7 +424,8 @@ public final class Synchronizer {
 			this.registry.apply(RegistryChange.of(record));
 		}
 		List<SlotOperation> lost = new ArrayList<>();
-		if (reply.incompleteUpToRevision() > 0) {
+		// A blank slot cannot tell whether it has lost data
+		if (reply.revision() == 0 || reply.incompleteUpToRevision() > 0) {
 			this.registry.removed(slot)
 				.forEach((id, incarnation) -> lost.add(new SlotOperation.MarkRemoved(id, incarnation)));
 			lost.addAll(removedBefore(slot));
