@@ -474,6 +474,20 @@ class TransactionalHandlerTests {
 		}
 
 		@Test
+		void checkpointAfterTheRollbackOfAnEarlierOneIsRefused() throws Objection {
+			open("method");
+			this.script.on("second", (handler) -> {
+				handler.transaction().executeWithoutResult((status) -> {
+					handler.context().checkpoint();
+					status.setRollbackOnly();
+				});
+				handler.transaction().executeWithoutResult((status) -> handler.context().checkpoint());
+			});
+			assertThatException().isThrownBy(() -> this.account.note("second"));
+			assertEntries("first");
+		}
+
+		@Test
 		void rollbackOfAReadOnlyTransactionKeepsItsCheckpoint() throws Objection {
 			open("method");
 			this.script.on("kept", (handler) -> {

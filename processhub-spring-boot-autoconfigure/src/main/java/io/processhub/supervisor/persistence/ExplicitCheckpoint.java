@@ -63,6 +63,14 @@ final class ExplicitCheckpoint {
 	}
 
 	void start(CheckpointFuture result) {
+		Throwable crash = this.instance.crash();
+		if (crash != null) {
+			// The fields may hold the changes of a transaction that was rolled back
+			throw new IllegalStateException(this.cell.persistenceContext()
+				.describe(this.cell.id(), "it goes back to its last saved state, and cannot take a checkpoint. "
+						+ "If a transaction with a checkpoint has rolled back, retry the call or message instead"),
+					crash);
+		}
 		this.requested = true;
 		StoreCommits commits = this.persistence.storeCommits();
 		StateTransaction transaction = (commits != null) ? this.cell.stateWriter().transaction() : null;
