@@ -212,6 +212,10 @@ final class AtomicHandler {
 			this.instance.revertTo(this.savepoint.state());
 			this.instance.completeReversal();
 		}
+		else if (this.instance.isEnded()) {
+			// Only a new instance undoes a call of stop()
+			this.instance.replace();
+		}
 		discardHeld();
 		return true;
 	}

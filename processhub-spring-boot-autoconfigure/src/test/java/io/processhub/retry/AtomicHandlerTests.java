@@ -191,6 +191,18 @@ class AtomicHandlerTests {
 		assertThat(view(id).entries()).containsExactly("first");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "stored", "replicated", "copied", "handover" })
+	void failureOfAReadOnlyHandlerUndoesAStop(String id) {
+		this.application.once("stop", (context) -> {
+			context.stop();
+			return NotebookApplication.decline();
+		});
+		this.hub.call(id, new Add("first")).join();
+		assertDeclined(this.hub.call(id, new Notebook.Inspect("stop")));
+		assertThat(view(id).entries()).containsExactly("first");
+	}
+
 	@Test
 	void backgroundProcessIsRefusedAtStartup() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();

@@ -41,4 +41,13 @@ interface Notebook {
 
 	}
 
+	/**
+	 * Run the action in a read-only handler.
+	 *
+	 * @param entry the name of the action
+	 */
+	record Inspect(String entry) {
+
+	}
+
 }

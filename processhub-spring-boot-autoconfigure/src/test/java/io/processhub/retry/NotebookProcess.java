@@ -44,6 +44,11 @@ abstract class NotebookProcess implements Notebook {
 		return this.application.run(message.entry(), this.context);
 	}
 
+	@OnMessage(readOnly = true)
+	@Nullable Object on(Inspect message) throws IOException {
+		return this.application.run(message.entry(), this.context);
+	}
+
 	@Override
 	public List<String> add(String entry) throws IOException {
 		on(new Add(entry));
