@@ -97,6 +97,27 @@ class OnDemandTests {
 	}
 
 	@Test
+	void passivatedProcessesRemainAvailableAfterIdleIsRemovedFromTheirType() {
+		this.cluster.await(this.first.hub.call("room-stopped", "add"));
+		this.cluster.await(this.first.hub.call("room-reminded", Map.of("once", IDLE.multipliedBy(10))));
+		this.cluster.await(this.first.hub.start(ProcessSpec.of("room-tagged", TestCluster.TYPE).withTag("vip")));
+		this.cluster.advance(IDLE.multipliedBy(2));
+		assertThat(this.cluster.directory()).isEmpty();
+		this.cluster.onDemand = new OnDemand("room-*", null);
+		Member member = this.cluster.join("m3");
+		this.cluster.leave(this.first);
+		this.cluster.leave(this.second);
+		assertThat(this.cluster.await(member.engine.isPresent("room-stopped"))).isTrue();
+		assertThat(this.cluster.await(member.hub.stop("room-stopped")).stopped()).containsExactly("room-stopped");
+		assertThat(count(member, "room-stopped")).isZero();
+		assertThat(count(member, "room-tagged")).isZero();
+		assertThat(member.hub.lookup("room-tagged").orElseThrow().tag()).isEqualTo("vip");
+		this.cluster.advance(IDLE.multipliedBy(10));
+		assertThat(this.cluster.directory()).containsKey("room-reminded");
+		assertThat(count(member, "room-reminded")).isOne();
+	}
+
+	@Test
 	void passivationThatIsHeldUpDoesNotDelayLaterBatches() {
 		this.cluster.leave(this.second);
 		IntStream.range(0, 1200).forEach((index) -> this.first.hub.send("room-" + index, "add"));

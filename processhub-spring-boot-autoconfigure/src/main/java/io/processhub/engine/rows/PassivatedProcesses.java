@@ -37,7 +37,8 @@ import io.processhub.time.Backoff;
 
 /**
  * Manages passivated processes, which have been idle for a while and exist only in the
- * store.
+ * store. The processes of an on-demand type without an idle timeout are looked up too,
+ * because an earlier version of the application may have passivated them.
  */
 public final class PassivatedProcesses {
 
@@ -70,33 +71,39 @@ public final class PassivatedProcesses {
 		this.store = store;
 		this.specs = new StoredSpecSerializer(types);
 		this.lookups = store.combiningSender(RequestKind.READ, (id) -> id, StoredProcess::id);
-		this.used = store.isUsed() && types.values().stream().anyMatch(PassivatedProcesses::isStoredWhenIdle);
+		this.used = store.isUsed() && types.values().stream().anyMatch(PassivatedProcesses::isStoredOnDemand);
 	}
 
-	private static boolean isStoredWhenIdle(ProcessType type) {
-		return type.isStored() && type.onDemand() != null && type.onDemand().idle() != null;
+	private static boolean isStoredOnDemand(ProcessType type) {
+		return type.isStored() && type.onDemand() != null;
 	}
 
 	/**
-	 * Return whether any process type is passivated to the store when it is idle.
+	 * Return whether any process type can have passivated processes in the store.
 	 */
 	public boolean isEnabled() {
 		return this.used;
 	}
 
 	/**
-	 * Return the names of the types whose processes are passivated to the store.
+	 * Return the names of the types that can have passivated processes in the store.
 	 */
 	public List<String> types() {
 		return this.types.values()
 			.stream()
-			.filter(PassivatedProcesses::isStoredWhenIdle)
+			.filter(PassivatedProcesses::isStoredOnDemand)
 			.map(ProcessType::name)
 			.toList();
 	}
 
 	private boolean mayPassivate(String id) {
-		return this.types.values().stream().anyMatch((type) -> isStoredWhenIdle(type) && type.idle(id) != null);
+		return this.types.values().stream().anyMatch((type) -> type.isStored() && type.idle(id) != null);
+	}
+
+	private boolean mayBePassivated(String id) {
+		return this.used && this.types.values()
+			.stream()
+			.anyMatch((type) -> type.isStored() && type.onDemand() != null && type.onDemand().matches(id));
 	}
 
 	/**
@@ -121,7 +128,7 @@ public final class PassivatedProcesses {
 	 * Return the specs of those of the given processes that are passivated.
 	 */
 	public CompletionStage<List<StoredSpec>> find(Collection<String> ids) {
-		List<String> wanted = this.used ? ids.stream().filter(this::mayPassivate).toList() : List.of();
+		List<String> wanted = ids.stream().filter(this::mayBePassivated).toList();
 		return lookUp(wanted).thenApply(this::read);
 	}
 
@@ -136,7 +143,7 @@ public final class PassivatedProcesses {
 
 	private boolean mayHaveRow(StoredSpec spec) {
 		ProcessType type = this.types.get(spec.type());
-		return this.store.isUsed() && ((type != null && type.isStored()) || mayPassivate(spec.id()));
+		return this.store.isUsed() && ((type != null && type.isStored()) || mayBePassivated(spec.id()));
 	}
 
 	private CompletionStage<List<StoredProcess>> lookUp(List<String> ids) {
@@ -152,7 +159,7 @@ public final class PassivatedProcesses {
 	 * process can never be passivated
 	 */
 	public CompletionStage<Boolean> isStored(String id) {
-		List<String> wanted = (this.used && mayPassivate(id)) ? List.of(id) : List.of();
+		List<String> wanted = mayBePassivated(id) ? List.of(id) : List.of();
 		return this.store
 			.retryForCaller(RequestKind.READ, wanted,
 					(store, some) -> List.of(store.contains(this.context.hubId(), id)))
@@ -217,7 +224,7 @@ public final class PassivatedProcesses {
 	 * projection
 	 */
 	public CompletionStage<StopResult> remove(Collection<String> ids) {
-		List<String> wanted = this.used ? ids.stream().filter(this::mayPassivate).toList() : List.of();
+		List<String> wanted = ids.stream().filter(this::mayBePassivated).toList();
 		if (this.store.projected().isUsed()) {
 			return this.store.remover().removeIf(wanted, (process, passivated) -> passivated);
 		}
