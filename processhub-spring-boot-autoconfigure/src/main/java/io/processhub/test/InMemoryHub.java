@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 import io.processhub.ProcessInfo;
+import io.processhub.ProcessState;
 import io.processhub.cluster.local.InMemoryCluster;
 import io.processhub.cluster.local.InMemoryMember;
 import io.processhub.engine.HubEngine;
@@ -125,13 +126,21 @@ final class InMemoryHub {
 
 	/**
 	 * Return whether all running nodes see each other, no move or failover is in
-	 * progress, and every process is assigned to a running node.
+	 * progress, and every process that can fail over is assigned to a running node.
 	 */
 	boolean isSettled() {
 		List<HubEngine> running = this.nodes.stream().map(InMemoryNode::engine).filter(HubEngine::isAlive).toList();
 		return running.stream()
 			.allMatch((engine) -> !engine.isLocked() && engine.nodes().size() == running.size()
-					&& engine.processes().stream().map(ProcessInfo::node).allMatch(engine.nodes()::contains));
+					&& (engine.isPartitioned() || isPlaced(engine)));
+	}
+
+	private static boolean isPlaced(HubEngine engine) {
+		return engine.processes()
+			.stream()
+			.map(ProcessInfo::instance)
+			.allMatch(
+					(instance) -> instance.state() == ProcessState.WAITING || engine.nodes().contains(instance.node()));
 	}
 
 	/**
