@@ -110,7 +110,8 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	public Reminder mergeWithExisting(Reminder current, long now) {
 		boolean same = this.period == current.period && Objects.equals(this.cron, current.cron)
 				&& Objects.equals(this.zone, current.zone)
-				&& (this.period > 0 || this.cron != null || (this.delay >= 0 && this.delay == current.delay));
+				&& (this.period > 0 || this.cron != null || (this.delay == current.delay
+						&& (this.delay >= 0 || (this.planned == current.planned && current.isScheduled()))));
 		Reminder merged = (same || current.due <= now) ? at(current.due, current.planned, current.failures) : this;
 		return merged.withError(current.error());
 	}

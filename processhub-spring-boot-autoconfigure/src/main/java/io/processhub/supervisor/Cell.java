@@ -206,7 +206,8 @@ final class Cell extends StoppableCell {
 		}
 		return switch (phase()) {
 			case STARTING -> Work.START;
-			case WAITING -> (suspendBatch() != null && !isRestoreFailing()) ? Work.SUSPEND : Work.NONE;
+			case WAITING -> (suspendBatch() != null && !isRestoreFailing() && !persistence().hasUnsavedRetry())
+					? Work.SUSPEND : Work.NONE;
 			case UP -> (running != null) ? nextWork(running) : Work.NONE;
 			default -> Work.NONE;
 		};

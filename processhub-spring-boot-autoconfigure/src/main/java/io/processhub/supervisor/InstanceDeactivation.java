@@ -258,12 +258,16 @@ final class InstanceDeactivation {
 	private void retainUnmergedState(StopReason reason) {
 
 		Instance up = this.cell.wasUp() ? this.instance : null;
-		boolean mergeable = up != null && up.target() instanceof ConflictAware;
-		if (reason != StopReason.PARTITIONED && !(reason == StopReason.FENCED && mergeable)) {
+		boolean conflictAware = up != null && up.target() instanceof ConflictAware;
+		if (reason != StopReason.PARTITIONED && !(reason == StopReason.FENCED && conflictAware)) {
 			return;
 		}
-		byte[] state = (up != null) ? export(up) : pendingState();
-		if (state != null) {
+		Snapshot snapshot = (up != null) ? export(up) : null;
+		boolean mergeable = conflictAware && snapshot != null && snapshot.state() != null;
+		// A process that resumes on this node also needs a snapshot that has only
+		// reminders
+		byte[] state = (snapshot != null) ? SnapshotFormat.write(snapshot) : (up != null) ? null : pendingState();
+		if (state != null && (mergeable || reason == StopReason.PARTITIONED)) {
 			this.cell.context.unmergedStates.put(this.cell.id,
 					new UnmergedState(this.cell.assignment(), state, mergeable));
 			if (reason == StopReason.FENCED) {
@@ -273,13 +277,13 @@ final class InstanceDeactivation {
 		}
 	}
 
-	private byte @Nullable [] export(Instance up) {
+	private @Nullable Snapshot export(Instance up) {
 		StateCapture capture = StateCapture.of(up, false);
 		Snapshot snapshot = capture.snapshot();
 		if (snapshot == null) {
 			reportLoss(capture.reason(), capture.failure());
 		}
-		return (snapshot != null && snapshot.state() != null) ? SnapshotFormat.write(snapshot) : null;
+		return snapshot;
 	}
 
 	private byte @Nullable [] pendingState() {

@@ -714,9 +714,23 @@ public final class ProcessSupervisor {
 		return stop(epochs, StopReason.FENCED);
 	}
 
-	public boolean supportsPassivation(String id) {
+	private boolean supportsPassivation(String id) {
 		Cell cell = this.context.cells.get(id);
 		return cell != null && cell.type().idle(id) != null;
+	}
+
+	/**
+	 * Return whether a passivation can explain that a local process has no directory
+	 * entry. A process with reminders is passivated only if it is stored.
+	 */
+	public boolean mayHaveBeenPassivated(String id) {
+		Cell cell = this.context.cells.get(id);
+		if (cell == null || cell.type().idle(id) == null) {
+			return false;
+		}
+		synchronized (cell) {
+			return cell.persistence().storeCommits() != null || cell.reminders().isEmpty();
+		}
 	}
 
 	private CompletionStage<Void> fenceUnlessStopped(Map<String, Long> instance) {

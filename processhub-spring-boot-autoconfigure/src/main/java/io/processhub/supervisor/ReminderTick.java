@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.SafeLog;
 import io.processhub.state.Reminder;
+import io.processhub.state.Reminders;
+import io.processhub.state.Snapshot;
 
 /**
  * A due reminder in the mailbox of its process. Before the handler runs, the reminder is
@@ -88,6 +90,19 @@ final class ReminderTick implements Tick {
 				this.next = this.reminder.next(this.cell.context.scheduler);
 				this.cell.reminderScheduler().change(this.name, this.next);
 			}
+		}
+	}
+
+	/**
+	 * Put this reminder back into a snapshot that was taken while its handler is running,
+	 * so that a process that continues from the snapshot receives the reminder again. A
+	 * change that the handler has made to the reminder stands.
+	 */
+	Snapshot restoreIn(Snapshot snapshot) {
+		synchronized (this.cell) {
+			Reminders reminders = snapshot.reminders();
+			return (this.begun && reminders.get(this.name) == this.next)
+					? snapshot.withReminders(reminders.with(this.name, this.reminder)) : snapshot;
 		}
 	}
 

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,8 @@ import io.processhub.work.GroupedTask;
  * hangs, the {@code @ProcessState} fields are read from another thread. The snapshot then
  * includes the changes that the handler has made so far, as it would if the handler threw
  * an exception. {@code handoverState()} is never called concurrently with a handler. An
- * atomic handler has a savepoint, which is used instead.
+ * atomic handler has a savepoint, which is used instead. The reminder of a hanging
+ * handler stays in the snapshot.
  */
 final class StateSalvage {
 
@@ -139,26 +141,28 @@ final class StateSalvage {
 		if (instance == null || cell.persistence().isCheckpointCurrent()) {
 			return () -> null;
 		}
+		UnaryOperator<Snapshot> unhandled = (cell.current() instanceof ReminderTick tick) ? tick::restoreIn
+				: UnaryOperator.identity();
 		AtomicHandler atomic = HandlerCommit.of(instance).map(HandlerCommit::atomic).orElse(null);
 		// The savepoint of a read-only handler has no state
 		if (atomic != null && atomic.savepoint().state() != null) {
-			return () -> SnapshotFormat.write(atomic.savepoint().snapshot());
+			return () -> SnapshotFormat.write(unhandled.apply(atomic.savepoint().snapshot()));
 		}
-		return () -> (cell.type().states().access() != null) ? readFields(instance) : null;
+		return () -> (cell.type().states().access() != null) ? readFields(instance, unhandled) : null;
 	}
 
 	/**
 	 * Serialize the fields of an instance twice, to detect a handler that is changing
 	 * them.
 	 */
-	private static byte @Nullable [] readFields(Instance instance) {
+	private static byte @Nullable [] readFields(Instance instance, UnaryOperator<Snapshot> unhandled) {
 		Snapshot first = StateCapture.of(instance, true).snapshot();
 		Snapshot second = (first != null) ? StateCapture.of(instance, false).snapshot() : null;
 		if (first == null || second == null) {
 			return null;
 		}
-		byte[] state = SnapshotFormat.write(first);
-		return Arrays.equals(state, SnapshotFormat.write(second)) ? state : null;
+		return Arrays.equals(SnapshotFormat.write(first), SnapshotFormat.write(second))
+				? SnapshotFormat.write(unhandled.apply(first)) : null;
 	}
 
 	private void salvage(Cell cell, Entry entry, Object step, Supplier<byte @Nullable []> source) {

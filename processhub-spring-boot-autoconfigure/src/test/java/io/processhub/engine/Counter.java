@@ -120,7 +120,7 @@ class Counter implements ConflictAware<Long>, ProcessLifecycle, RoleAware {
 	}
 
 	@Override
-	public Long handoverState() {
+	public @Nullable Long handoverState() {
 		Assert.state(!"break".equals(this.harm), "Told to break");
 		return "spoil".equals(this.harm) ? SPOILT : this.count;
 	}

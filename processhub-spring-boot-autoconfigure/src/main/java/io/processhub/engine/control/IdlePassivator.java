@@ -227,8 +227,12 @@ public final class IdlePassivator {
 			else if (this.stored.isStored(record.spec().type())) {
 				stored.add(new SleepRequest(id, process.epoch(), SnapshotFormat.read(process.state()).wakeAt()));
 			}
-			else {
+			else if (SnapshotFormat.read(process.state()).reminders().isEmpty()) {
 				stateless.add(record);
+			}
+			else {
+				// The process has set a reminder since it was found idle
+				active.put(id, process);
 			}
 		});
 		return this.sleeping.passivate(stored).exceptionally((failure) -> Set.of()).thenCompose((passivatedIds) -> {

@@ -44,7 +44,6 @@ import io.processhub.observation.ObservationOutcome;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.state.Snapshot;
-import io.processhub.state.SnapshotFormat;
 import io.processhub.strategy.MigrationStrategy;
 import io.processhub.supervisor.BatchListener;
 import io.processhub.supervisor.CapturedState;
@@ -402,12 +401,9 @@ public final class MoveBatches {
 					assignments.add(new SlotOperation.ClearHandover(recordId(id), process.epoch()));
 				}
 				byte[] state = withState ? MoveBatches.this.copies.handover(id, process.state()) : null;
-				Snapshot checkpoint = process.reminderCheckpoint();
-				if (state == null && checkpoint != null) {
-					// The new instance reads its reminders from the checkpoint, which the
-					// old instance cannot write once the process is reassigned
-					assignments.add(new SlotOperation.Checkpoint(recordId(id), process.epoch(),
-							MoveBatches.this.context.now(), SnapshotFormat.write(checkpoint)));
+				if (state == null) {
+					assignments
+						.addAll(ReminderCheckpoints.operations(recordId(id), process, MoveBatches.this.context.now()));
 				}
 				assignments.add(assignment(id, process.epoch(), state));
 			});

@@ -153,6 +153,9 @@ public final class ShutdownStateSaver {
 				assignments.add(new SlotOperation.Assign(here.id(), process.epoch(), this.context.node().id(), token,
 						this.copies.handover(id, process.state())));
 			}
+			else if (here != null) {
+				assignments.addAll(ReminderCheckpoints.operations(here.id(), process, this.context.now()));
+			}
 		});
 		return this.synchronizer.commit(assignments, (commit) -> {
 			for (String id : commit.replies().keySet()) {

@@ -132,6 +132,7 @@ public final class SpecReplacer {
 				// The stopped instance has no state. Clear any state that an earlier move
 				// left in the directory, so that the new instance does not start from it
 				operations.add(new SlotOperation.ClearHandover(id, epoch));
+				operations.addAll(ReminderCheckpoints.operations(id, process, this.context.now()));
 			}
 			operations.add(new SlotOperation.Replace(spec, epoch, node(spec), token, this.copies.handover(id, state)));
 		});

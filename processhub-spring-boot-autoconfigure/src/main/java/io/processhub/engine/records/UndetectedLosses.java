@@ -125,7 +125,7 @@ final class UndetectedLosses {
 		String id = known.id();
 		return known.replicaNumber() == 0 && this.supervisor.epoch(id) == known.epoch()
 				&& InstanceCheck.isContinued(this.supervisor.assignment(id), known)
-				&& !this.supervisor.supportsPassivation(id) && !this.registry.hasTombstone(known)
+				&& !this.supervisor.mayHaveBeenPassivated(id) && !this.registry.hasTombstone(known)
 				&& !this.registry.isRemovedAfter(id, known.revision());
 	}
 

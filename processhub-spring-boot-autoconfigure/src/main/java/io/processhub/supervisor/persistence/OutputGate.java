@@ -591,4 +591,8 @@ final class OutputGate {
 		requestWriteInNextFlush();
 	}
 
+	boolean hasReplacedReminders() {
+		return this.persistedReminders.hasOverrides();
+	}
+
 }

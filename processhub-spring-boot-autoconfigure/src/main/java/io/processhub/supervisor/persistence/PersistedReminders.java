@@ -37,6 +37,10 @@ final class PersistedReminders {
 		return this.current;
 	}
 
+	boolean hasOverrides() {
+		return this.overrides != null;
+	}
+
 	/**
 	 * Record the reminders of a snapshot that has been persisted.
 	 * @param number the sequence number of the snapshot

@@ -379,6 +379,14 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
+	 * Return whether a crashed process must restart before it is suspended, because only
+	 * its next instance on this node can save the retry of a failed reminder.
+	 */
+	public boolean hasUnsavedRetry() {
+		return false;
+	}
+
+	/**
 	 * Return whether a write of {@link #saveReminders} is in flight.
 	 */
 	public final boolean isSavingReminders() {

@@ -35,10 +35,10 @@ final class VolatilePersistence extends StatePersistence {
 	@Override
 	public void onStart(Snapshot snapshot) {
 		super.onStart(snapshot);
-		// After a move, the directory holds one snapshot with both the handed-over state
-		// and the reminders. Overwrite it with the reminders alone, or a later failover
-		// would restore that stale state
-		this.remindersChanged |= snapshot.state() != null && !this.cell.reminders().isEmpty();
+		// After a move, the checkpoint in the directory is either missing or includes the
+		// handed-over state. Write the reminders alone, or a later failover would lose
+		// them or restore that stale state
+		this.remindersChanged |= !this.cell.reminders().isEmpty();
 	}
 
 	@Override

@@ -550,6 +550,13 @@ final class WriteThroughPersistence extends DurablePersistence {
 		this.gate.replaceReminder(name, next);
 	}
 
+	@Override
+	public boolean hasUnsavedRetry() {
+		// A checkpoint has removed the reminder from the row, and another node would read
+		// that row instead of a handover
+		return this.stored && this.gate.isPersistedByCheckpoint() && this.gate.hasReplacedReminders();
+	}
+
 	// Callbacks for an instance that crashes, stops or moves
 
 	@Override
