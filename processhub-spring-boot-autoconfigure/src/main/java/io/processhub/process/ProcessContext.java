@@ -83,8 +83,8 @@ public interface ProcessContext {
 	/**
 	 * Return the epoch of the instance. The epoch is a fencing token that normally
 	 * increases each time the process is activated on a node. A newer instance can still
-	 * have a lower epoch after a full cluster restart, and while the sides of a healed
-	 * partition merge, so compare epochs for equality.
+	 * have a lower epoch after a full cluster restart, during a network partition, and
+	 * while the sides of a healed partition merge, so compare epochs for equality.
 	 * @return the epoch
 	 */
 	long epoch();
@@ -251,9 +251,9 @@ public interface ProcessContext {
 	 * Return an identifier of the durable message that is being handled. The identifier
 	 * stays the same when the message is redelivered, so it can be passed to other
 	 * systems as an idempotency key.
-	 * @return the idempotency key of the message; a generated UUID for a request or a
-	 * task that has no key; {@code #} followed by the id for any other message that has
-	 * no key; empty if no durable message is being handled
+	 * @return the idempotency key of the message; a generated UUID for a request that has
+	 * no key; {@code #} followed by the id for any other message that has no key; empty
+	 * if no durable message is being handled
 	 */
 	default Optional<String> messageKey() {
 		return Optional.empty();
