@@ -132,7 +132,10 @@ final class AtomicHandler {
 			return outcome;
 		}
 		try {
-			checkState();
+			// The flush of a CLUSTER process would reject the state only after the writes
+			if (!this.readOnly) {
+				this.instance.captureState();
+			}
 		}
 		catch (Throwable ex) {
 			return Outcome.failed(outcome.envelope(), ex);

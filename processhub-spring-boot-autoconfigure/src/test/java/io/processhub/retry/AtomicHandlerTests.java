@@ -203,6 +203,18 @@ class AtomicHandlerTests {
 		assertThat(view(id).entries()).containsExactly("first");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "stored", "replicated", "copied" })
+	void durableMessageIsNotSentIfTheStateIsTooLarge(String id) {
+		String large = "x".repeat(17 << 20);
+		this.application.once(large, (context) -> {
+			this.hub.send("stored-recipient", new Add("sent"), SendOptions.durable());
+			return "done";
+		});
+		assertThatException().isThrownBy(this.hub.call(id, new Add(large))::join);
+		assertThat(view("stored-recipient").entries()).isEmpty();
+	}
+
 	@Test
 	void backgroundProcessIsRefusedAtStartup() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
