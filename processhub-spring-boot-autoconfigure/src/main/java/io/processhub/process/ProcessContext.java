@@ -123,9 +123,9 @@ public interface ProcessContext {
 
 	/**
 	 * Save the state now, instead of after the handler has returned or at the next
-	 * periodic backup. This is the only way for a {@link HubRunnable} to save its state,
-	 * and it must do so on the thread of its loop. The saved state is the result of
-	 * {@link HandoverAware#handoverState()} during this call.
+	 * periodic backup. This is the only way for a {@link HubRunnable} to save its state.
+	 * The saved state is the result of {@link HandoverAware#handoverState()} during this
+	 * call.
 	 * <p>
 	 * If the state is stored in a database on which the current thread has an active
 	 * transaction, the state is saved when that transaction commits. After a rollback,
@@ -139,7 +139,8 @@ public interface ProcessContext {
 	 * @throws IllegalStateException if the state of this process type is not
 	 * {@linkplain io.processhub.annotation.HubProcess#durable() durable}, or cannot be
 	 * serialized; or if an atomic handler without {@code STORE} has already sent or
-	 * cancelled a durable message or a task
+	 * cancelled a durable message or a task; or if a {@code CLUSTER} or {@code STORE}
+	 * process has crashed, as after the rollback of an earlier checkpoint
 	 */
 	default CompletableFuture<Void> checkpoint() {
 		throw new UnsupportedOperationException("checkpoint() is not implemented by " + getClass().getName());

@@ -95,8 +95,8 @@ final class ReminderTick implements Tick {
 
 	/**
 	 * Put this reminder back into a snapshot that was taken while its handler is running,
-	 * so that a process that continues from the snapshot receives the reminder again. A
-	 * change that the handler has made to the reminder stands.
+	 * so that a process that continues from the snapshot receives the reminder again. As
+	 * with a {@linkplain #scheduleRetry retry}, a replacement of the reminder stands.
 	 */
 	Snapshot restoreIn(Snapshot snapshot) {
 		synchronized (this.cell) {

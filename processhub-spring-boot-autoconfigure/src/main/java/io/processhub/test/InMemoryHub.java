@@ -106,12 +106,11 @@ final class InMemoryHub {
 	}
 
 	/**
-	 * Return whether any process type can be passivated to the store.
+	 * Return whether any process type can have passivated processes in the store.
 	 */
 	boolean canPassivate() {
-		return first().engine().isAlive() && this.types.values()
-			.stream()
-			.anyMatch((type) -> type.isStored() && type.onDemand() != null && type.onDemand().idle() != null);
+		return first().engine().isAlive()
+				&& this.types.values().stream().anyMatch((type) -> type.isStored() && type.onDemand() != null);
 	}
 
 	/**

@@ -22,6 +22,7 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.RestartPolicy;
 import io.processhub.StartOptions;
+import io.processhub.StartOptions.OnFailure;
 import io.processhub.StartResult;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.SlotOperation;
@@ -85,6 +86,18 @@ class OrphanedRowRecoveryTests {
 	void callToAnOrphanRecoversItAheadOfTheNextScan() {
 		this.cluster.advance(Duration.ofMinutes(2));
 		createOrphan();
+		assertThat(count()).isEqualTo(1);
+	}
+
+	@Test
+	void rollbackOfAStartKeepsTheStateOfAnOrphan() {
+		this.cluster.advance(Duration.ofMinutes(2));
+		createOrphan(1);
+		List<ProcessSpec> specs = List.of(ProcessSpec.of(ID, TestCluster.TYPE),
+				ProcessSpec.of("failing", TestCluster.TYPE).withTag("refuse"));
+		StartResult result = this.cluster
+			.await(this.second.hub.start(specs, StartOptions.defaults().withOnFailure(OnFailure.ROLLBACK)));
+		assertThat(result.errors()).hasSize(1);
 		assertThat(count()).isEqualTo(1);
 	}
 

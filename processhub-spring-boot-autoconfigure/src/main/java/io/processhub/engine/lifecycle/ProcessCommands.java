@@ -281,7 +281,7 @@ public final class ProcessCommands {
 			return requestStart(stored, options, retrying, from, Set.of());
 		}
 		// A stop deletes the state, so a rollback must spare the processes that already
-		// exist as passivated or permanently failed
+		// have a row in the store or have failed permanently
 		Set<String> created = stored.stream()
 			.map(StoredSpec::id)
 			.filter((id) -> this.registry.get(id) == null)

@@ -32,6 +32,7 @@ import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredProcess;
 import io.processhub.store.StoredState;
 import io.processhub.supervisor.definition.Activation;
+import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.Backoff;
 
@@ -87,13 +88,15 @@ public final class PassivatedProcesses {
 
 	/**
 	 * Return the names of the types that can have passivated processes in the store.
+	 * Types without an idle timeout count only if there are no others, because nodes of
+	 * release {@code 841127b0} do not activate processes on behalf of such a type.
 	 */
 	public List<String> types() {
-		return this.types.values()
-			.stream()
-			.filter(PassivatedProcesses::isStoredOnDemand)
-			.map(ProcessType::name)
+		List<ProcessType> all = this.types.values().stream().filter(PassivatedProcesses::isStoredOnDemand).toList();
+		List<ProcessType> idle = all.stream()
+			.filter((type) -> type.onDemand() != null && type.onDemand().idle() != null)
 			.toList();
+		return (idle.isEmpty() ? all : idle).stream().map(ProcessType::name).toList();
 	}
 
 	private boolean mayPassivate(String id) {
@@ -101,9 +104,8 @@ public final class PassivatedProcesses {
 	}
 
 	private boolean mayBePassivated(String id) {
-		return this.used && this.types.values()
-			.stream()
-			.anyMatch((type) -> type.isStored() && type.onDemand() != null && type.onDemand().matches(id));
+		ProcessType type = this.used ? OnDemand.find(this.types.values(), id) : null;
+		return (type != null && type.isStored()) || (this.used && mayPassivate(id));
 	}
 
 	/**
@@ -133,12 +135,18 @@ public final class PassivatedProcesses {
 	}
 
 	/**
-	 * Return the ids of those of the given processes that are passivated, even if this
-	 * node would not passivate them. Another version of the application may have done so.
+	 * Return the ids of those of the given processes that have a row. A process is
+	 * included even if this node would not passivate it, because another version of the
+	 * application may have done so, or its directory record may have been lost.
 	 */
 	public CompletionStage<List<String>> findIds(List<StoredSpec> specs) {
 		List<String> wanted = specs.stream().filter(this::mayHaveRow).map(StoredSpec::id).toList();
-		return lookUp(wanted).thenApply((found) -> found.stream().map(StoredProcess::id).toList());
+		String hub = this.context.hubId();
+		return this.store.retryForCaller(RequestKind.READ, wanted, (store, some) -> {
+			Set<String> found = new HashSet<>(store.runningEpochs(hub, some).keySet());
+			store.asleep(hub, some).forEach((process) -> found.add(process.id()));
+			return List.copyOf(found);
+		});
 	}
 
 	private boolean mayHaveRow(StoredSpec spec) {
