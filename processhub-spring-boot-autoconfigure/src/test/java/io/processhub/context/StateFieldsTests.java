@@ -11,10 +11,14 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.AbstractCollection;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +123,24 @@ class StateFieldsTests {
 		assertThat(next.notes()).isEqualTo("[] at 7 for anna");
 		assertThatIllegalStateException().isThrownBy(() -> codec.read("5".getBytes(StandardCharsets.UTF_8), type))
 			.withMessageContaining("named values");
+	}
+
+	@Test
+	void finalFieldOfABoundedClassKeepsMoreElementsThanItsDefaultCapacity() {
+		StateFields fields = StateFields.of(Feed.class, "feed", "hub");
+		assertThat(fields).isNotNull();
+		JacksonStoreCodec codec = new JacksonStoreCodec(List.of("io.processhub.context"), getClass().getClassLoader(),
+				List::of);
+		Feed feed = new Feed();
+		for (int i = 0; i < 10; i++) {
+			feed.posts.add("post " + i);
+			feed.thread.replies.add("reply " + i);
+			Feed next = new Feed();
+			byte[] json = codec.write(Objects.requireNonNull(fields.of(feed).handoverState()), fields.type());
+			restore(fields.of(next), codec.read(json, fields.type()));
+			assertThat(next.posts).containsExactlyElementsOf(feed.posts);
+			assertThat(next.thread.replies).containsExactlyElementsOf(feed.thread.replies);
+		}
 	}
 
 	@Test
@@ -616,6 +638,59 @@ class StateFieldsTests {
 		@Bean
 		static MethodInterceptor calls() {
 			return MethodInvocation::proceed;
+		}
+
+	}
+
+	static class Feed {
+
+		@ProcessState
+		private final LatestEntries posts = new LatestEntries(5);
+
+		@ProcessState
+		private Discussion thread = new Discussion();
+
+	}
+
+	static class Discussion {
+
+		private final LatestEntries replies = new LatestEntries(5);
+
+	}
+
+	/**
+	 * A collection that evicts its oldest entry when it is full.
+	 */
+	static class LatestEntries extends AbstractCollection<String> {
+
+		private final transient Deque<String> entries = new ArrayDeque<>();
+
+		private final int capacity;
+
+		LatestEntries() {
+			this(2);
+		}
+
+		LatestEntries(int capacity) {
+			this.capacity = capacity;
+		}
+
+		@Override
+		public boolean add(String entry) {
+			if (size() == this.capacity) {
+				this.entries.remove();
+			}
+			return this.entries.add(entry);
+		}
+
+		@Override
+		public Iterator<String> iterator() {
+			return this.entries.iterator();
+		}
+
+		@Override
+		public int size() {
+			return this.entries.size();
 		}
 
 	}

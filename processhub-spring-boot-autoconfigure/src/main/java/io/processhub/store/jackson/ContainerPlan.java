@@ -159,6 +159,13 @@ final class ContainerPlan extends Plan {
 			}
 			inspection.warnings().replacedByPlain(value, position);
 		}
+		if (filled && likeInitial && !NameableClasses.isJdk(this.declared)
+				&& ContainerKind.standard(this.declared.getName()) == null) {
+			// A new instance of the declared class could evict elements, because it has
+			// its default capacity
+			inspection.hint(position, TypeHints.FILL);
+			return true;
+		}
 		if (filled ? likeInitial && readsElements(kind, value) : readsAs(kind)) {
 			return filled;
 		}
