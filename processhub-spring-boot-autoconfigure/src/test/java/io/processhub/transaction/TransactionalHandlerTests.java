@@ -32,6 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.core.Ordered;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -612,6 +614,32 @@ class TransactionalHandlerTests {
 			assertThatException().isThrownBy(() -> this.account.book("undone")).withMessage("Declined");
 			this.bank.assertWritten(this.id, "first");
 			assertThat(this.bank.received(this.id)).containsExactly("audited");
+		}
+
+		@Test
+		void checkpointOfANewTransactionIsRefusedIfTheSuspendedOneHasLockedTheRow() throws Objection {
+			open("method");
+			this.script.on("second", (handler) -> {
+				handler.context().checkpoint();
+				handler.newTransaction().executeWithoutResult((status) -> handler.context().checkpoint());
+			});
+			assertThatException().isThrownBy(() -> this.account.book("second"))
+				.withStackTraceContaining("has already saved");
+			assertEntries("first");
+		}
+
+		@Test
+		void checkpointIgnoresATransactionOnAnotherDataSourceAlthoughItHasQueriedTheStore() throws Objection {
+			open("method");
+			TransactionTemplate other = new TransactionTemplate(
+					new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
+			this.script.on("second", (handler) -> other.executeWithoutResult((status) -> {
+				handler.jdbc().queryForObject("SELECT 1", Integer.class);
+				handler.context().checkpoint();
+				status.setRollbackOnly();
+			}));
+			this.account.note("second");
+			assertEntries("first", "second");
 		}
 
 		@Test

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
@@ -67,13 +65,7 @@ final class JdbcMessageTransaction implements MessageTransaction {
 		// Require that the store's data source is the only one with a transaction. With
 		// transactions on two data sources, Spring's synchronization callbacks would
 		// report the outcome of the inner one
-		List<DataSource> open = TransactionSynchronizationManager.getResourceMap()
-			.keySet()
-			.stream()
-			.filter(DataSource.class::isInstance)
-			.map(DataSource.class::cast)
-			.filter((each) -> new Inspector(each).hasTransaction())
-			.toList();
+		List<DataSource> open = TransactionalDataSources.current();
 		Assert.state(bound != null && open.equals(List.of(bound)),
 				() -> ("A durable message cannot be part of the transaction '%s', which is not on the DataSource of the "
 						+ "process store alone. That is the primary DataSource bean, %s. Send the message in a JDBC or JPA "
@@ -179,29 +171,6 @@ final class JdbcMessageTransaction implements MessageTransaction {
 		// silently rolled back
 		TransactionWatch.of(this.bound, this.markers).end();
 		TransactionEnd.unlessCommitted(action);
-	}
-
-	/**
-	 * Checks whether a data source has a transaction of its own on this thread. A bound
-	 * connection does not prove that, because Spring also keeps a connection bound until
-	 * a transaction on another database has ended. This class extends a transaction
-	 * manager only to reach the protected methods that the check needs.
-	 */
-	private static final class Inspector extends DataSourceTransactionManager {
-
-		Inspector(DataSource dataSource) {
-			super(dataSource);
-		}
-
-		boolean hasTransaction() {
-			// isExistingTransaction() misses a JPA transaction, because its
-			// ConnectionHolder is not marked as active. Recognize JPA by a holder that is
-			// bound to the thread but not marked as synchronized with a transaction
-			return isExistingTransaction(doGetTransaction()) || (TransactionSynchronizationManager
-				.getResource(obtainDataSource()) instanceof ConnectionHolder holder
-					&& !holder.isSynchronizedWithTransaction());
-		}
-
 	}
 
 }

@@ -70,7 +70,23 @@ final class JdbcStoreTransaction implements StoreTransaction {
 			TransactionMarkers markers, JoinedWrites joined) {
 		boolean writable = TransactionEnd.isOpen() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
 		DataSource bound = writable ? bound(database) : null;
-		return (bound != null) ? new JdbcStoreTransaction(bound, states, messages, markers, joined) : null;
+		return (bound != null && !isOnOtherDataSource(bound))
+				? new JdbcStoreTransaction(bound, states, messages, markers, joined) : null;
+	}
+
+	/**
+	 * Return whether the connection is only kept bound for a transaction on another data
+	 * source. A JTA transaction is on no data source, and includes the connection.
+	 */
+	private static boolean isOnOtherDataSource(DataSource bound) {
+		if (TransactionSynchronizationManager.getResourceMap()
+			.keySet()
+			.stream()
+			.noneMatch((resource) -> resource != bound && resource instanceof DataSource)) {
+			return false;
+		}
+		List<DataSource> open = TransactionalDataSources.current();
+		return !open.isEmpty() && !open.contains(bound);
 	}
 
 	/**
@@ -112,6 +128,7 @@ final class JdbcStoreTransaction implements StoreTransaction {
 
 	@Override
 	public boolean save(String hub, StateSave save) {
+		TransactionWatch.of(this.bound, this.markers).beforeSave(hub, save.id());
 		return tryWithOneStatement(hub, save,
 				(expressions) -> this.states.saveReturning(this.jdbc, hub, save, expressions))
 				|| write(hub, save,
@@ -130,6 +147,7 @@ final class JdbcStoreTransaction implements StoreTransaction {
 
 	@Override
 	public boolean saveWithMessages(String hub, StateCommit commit) {
+		TransactionWatch.of(this.bound, this.markers).beforeSave(hub, commit.save().id());
 		boolean onlyJournal = !commit.changes().isEmpty()
 				&& commit.changes().stream().allMatch((each) -> JournalRows.isEntry(each.change()));
 		if (onlyJournal && tryWithOneStatement(hub, commit.save(), (expressions) -> this.states

@@ -7,7 +7,10 @@ package io.processhub.store.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -54,6 +57,11 @@ final class TransactionWatch implements TransactionSynchronization {
 	private final TransactionProbe probe;
 
 	private final SilentRollbackGuard silentRollback;
+
+	/**
+	 * The hub and process ids of the rows that the transaction has saved.
+	 */
+	private final Set<List<String>> savedRows = new HashSet<>(2);
 
 	private boolean committed;
 
@@ -113,6 +121,24 @@ final class TransactionWatch implements TransactionSynchronization {
 	 */
 	CompletionStage<Boolean> end() {
 		return TransactionEnd.next((status) -> this.outcome);
+	}
+
+	/**
+	 * Record that the transaction locks the row of a process.
+	 * @throws IllegalStateException if a suspended transaction of this thread holds that
+	 * lock, because the save would wait for its own thread
+	 */
+	void beforeSave(String hub, String id) {
+		List<String> row = List.of(hub, id);
+		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+			if (resource instanceof TransactionWatch other && other != this && other.savedRows.contains(row)) {
+				throw new IllegalStateException(("A new transaction cannot save the state of process '%s' of hub '%s', "
+						+ "because the suspended transaction has already saved that state and holds its lock. Take the "
+						+ "checkpoint before the outer transaction saves the state or sends a durable message")
+					.formatted(id, hub));
+			}
+		}
+		this.savedRows.add(row);
 	}
 
 	/**
