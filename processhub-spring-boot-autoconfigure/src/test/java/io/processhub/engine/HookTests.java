@@ -144,7 +144,7 @@ class HookTests {
 		int there = second.parts().supervisor().size();
 		listen(this.first, EnumSet.of(HookKey.PRE_CLUSTER_LEAVE, HookKey.POST_CLUSTER_LEAVE,
 				HookKey.POST_CHILDREN_START, HookKey.POST_NODES_REDISTRIBUTION));
-		listen(second, EnumSet.of(HookKey.COORDINATOR_SHUTDOWN));
+		listen(second, EnumSet.of(HookKey.COORDINATOR_SHUTDOWN, HookKey.POST_CLUSTER_LEAVE));
 		this.cluster.leave(second);
 		this.cluster.advance(MOMENT);
 		assertThat(this.told.get(0)).isEqualTo(new CoordinatorShutdown("test", there));

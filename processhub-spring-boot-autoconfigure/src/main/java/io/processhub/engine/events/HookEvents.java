@@ -138,8 +138,10 @@ public final class HookEvents {
 		}
 		for (HubNode node : gone) {
 			this.leaving.remove(node);
-			this.hooks.tell(HookKey.POST_CLUSTER_LEAVE,
-					() -> new PostClusterLeave(this.context.hubId(), node, now.nodes()));
+			if (!node.equals(now.local())) {
+				this.hooks.tell(HookKey.POST_CLUSTER_LEAVE,
+						() -> new PostClusterLeave(this.context.hubId(), node, now.nodes()));
+			}
 		}
 		if (before.targets().contains(now.local())) {
 			recordMembership(before, now, joined, left, gone);
