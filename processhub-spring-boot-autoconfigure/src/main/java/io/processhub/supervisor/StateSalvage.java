@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
+import io.processhub.supervisor.persistence.SaveStatistics;
 import io.processhub.work.GroupedTask;
 
 /**
@@ -81,7 +82,11 @@ final class StateSalvage {
 	CapturedState stateOf(Cell cell) {
 		synchronized (cell) {
 			Entry entry = entry(cell);
-			return (entry.finalState != null) ? entry.finalState : new CapturedState(cell.epoch(), entry.salvaged);
+			if (entry.finalState != null) {
+				return entry.finalState;
+			}
+			// Without a state, the process continues from its checkpoint
+			return new CapturedState(cell.epoch(), (entry.checkpoints == checkpoints(cell)) ? entry.salvaged : null);
 		}
 	}
 
@@ -98,12 +103,13 @@ final class StateSalvage {
 			}
 			Entry entry = entry(cell);
 			Object step = currentStep(cell, entry);
-			if (step == entry.step) {
+			long checkpoints = checkpoints(cell);
+			if (step == entry.step && checkpoints == entry.checkpoints) {
 				return;
 			}
 			entry.step = step;
 			Supplier<byte @Nullable []> source = source(cell, entry);
-			task = () -> salvage(cell, entry, step, source);
+			task = () -> salvage(cell, entry, step, checkpoints, source);
 		}
 		// Use a group of its own, because the type of the process may have no free worker
 		cell.context.execute(GroupedTask.of(StateSalvage.class, task));
@@ -111,6 +117,11 @@ final class StateSalvage {
 
 	private boolean isPending(Cell cell) {
 		return cell.suspendBatch() == this.batch && cell.isAwaitedBy(this.batch);
+	}
+
+	private static long checkpoints(Cell cell) {
+		SaveStatistics saved = cell.persistence().saved();
+		return (saved != null) ? saved.saves() : 0;
 	}
 
 	private Entry entry(Cell cell) {
@@ -165,11 +176,11 @@ final class StateSalvage {
 				? SnapshotFormat.write(unhandled.apply(first)) : null;
 	}
 
-	private void salvage(Cell cell, Entry entry, Object step, Supplier<byte @Nullable []> source) {
+	private void salvage(Cell cell, Entry entry, Object step, long checkpoints, Supplier<byte @Nullable []> source) {
 		byte[] state = source.get();
 		long epoch;
 		synchronized (cell) {
-			if (!isPending(cell) || currentStep(cell, entry) != step) {
+			if (!isPending(cell) || currentStep(cell, entry) != step || checkpoints(cell) != checkpoints) {
 				return;
 			}
 			if (state == null) {
@@ -178,6 +189,7 @@ final class StateSalvage {
 				return;
 			}
 			entry.salvaged = state;
+			entry.checkpoints = checkpoints;
 			epoch = cell.epoch();
 		}
 		cell.context.notifyListener(cell.id, (listener) -> listener.stateSalvaged(cell.id, epoch, state));
@@ -188,6 +200,12 @@ final class StateSalvage {
 		private @Nullable CapturedState finalState;
 
 		private byte @Nullable [] salvaged;
+
+		/**
+		 * The number of checkpoints that preceded the salvaged state. A later checkpoint
+		 * is newer than that state.
+		 */
+		private long checkpoints;
 
 		/**
 		 * The step of the process for which the state has been salvaged or is being read.
