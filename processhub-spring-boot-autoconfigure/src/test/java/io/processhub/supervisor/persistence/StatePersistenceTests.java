@@ -101,13 +101,14 @@ class StatePersistenceTests {
 		TestCell cell = new TestCell(durability);
 		cell.start(Snapshot.of(null, REMINDERS));
 		cell.instance.value = "initial";
+		cell.persistence.saveReminders(cell.instance);
 		assertThat(cell.persistence.hasUnsavedReminders()).isFalse();
 		cell.persistence.onSnapshotLost(true);
 		assertThat(cell.persistence.hasUnsavedReminders()).isTrue();
 		cell.persistence.saveReminders(cell.instance);
 		assertThat(cell.persistence.hasUnsavedReminders()).isFalse();
-		assertThat(cell.writer.states()).containsExactly(state);
-		assertThat(cell.writer.assignments).containsExactly(TestCell.CURRENT);
+		assertThat(cell.writer.states()).containsExactly(state, state);
+		assertThat(cell.writer.assignments).containsExactly(TestCell.CURRENT, TestCell.CURRENT);
 	}
 
 	@ParameterizedTest
