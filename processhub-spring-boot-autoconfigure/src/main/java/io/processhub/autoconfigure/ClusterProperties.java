@@ -164,8 +164,9 @@ public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int
 	 * nodes.
 	 * @param messages Number of threads per hub that receive the process messages that
 	 * are sent through Hazelcast.
-	 * @param io Number of threads that read from the network. The same number of threads
-	 * write to it. By default Hazelcast chooses.
+	 * @param io Number of Hazelcast threads that read from the network. The same number
+	 * of threads write to it. Direct connections do not use these threads. By default
+	 * Hazelcast chooses.
 	 * @param operations Number of threads that read and update the process directory. By
 	 * default Hazelcast chooses.
 	 * @param generic Number of threads for other Hazelcast operations. By default

@@ -27,15 +27,16 @@ import io.processhub.strategy.ReplicationModel;
  * if there are several and none has the id 'default'.
  * @param callTimeout How long a call waits for its reply, unless the caller sets a
  * timeout.
- * @param discoveryInterval How often each node announces itself to the other nodes. If
- * there are more than 32, each announcement goes to the next 32 in round-robin order.
+ * @param discoveryInterval How often each node announces itself to the other nodes.
  * @param purgeInterval Minimum time for which a node keeps the tombstone of a stopped
  * process, so that a late update does not bring the process back.
  * @param migrationBaseTimeout How long a node waits for the target node to start the
  * processes that moved there in a cold swap. Increase it if processes are slow to start.
- * @param deadlockRecoveryTimeout How long the hub waits for the process directory before
- * it logs a warning and continues. The hub also aborts a move if the migration strategy
- * does not take its next step within this time.
+ * It also limits how long a call of 'move' waits for a process that is starting or
+ * already moving.
+ * @param deadlockRecoveryTimeout How long background work, such as a failover, waits for
+ * the process directory before the hub logs a warning and continues. The hub also aborts
+ * a move if the migration strategy does not take its next step within this time.
  * @param maxConcurrentMigrations Soft limit on the number of processes that move away
  * from this node at the same time.
  * @param maxMoveDelay How long a MoveAware process may postpone a move. By default there
@@ -178,14 +179,14 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	 * @param strategy Strategy that decides how nodes notify each other of changes: a
 	 * built-in one, or the name of a bean.
 	 * @param properties Options of a custom strategy.
-	 * @param syncInterval How often the nodes compare their registries with the process
-	 * directory, to recover from lost updates.
+	 * @param syncInterval How often each node compares its registry (its local cache of
+	 * the process directory) with the directory, to recover from lost updates.
 	 * @param recipients Maximum number of nodes that a node forwards a change to, for
 	 * 'gossip'.
-	 * @param restrictedInit Whether only the owner of each part of the process directory
-	 * starts the periodic comparison of the registries with that part, for 'gossip'. If
-	 * false, every node also compares its own registry with the directory, which costs
-	 * more requests.
+	 * @param restrictedInit Whether each node periodically requests the checksums of only
+	 * its own part of the process directory, and receives the remaining checksums from
+	 * the other nodes, for 'gossip'. If false, every node requests all checksums, which
+	 * costs more requests.
 	 */
 	public record Synchronization(@DefaultValue("pubsub") String strategy, @DefaultValue Map<String, String> properties,
 			@DefaultValue("15s") Duration syncInterval, @DefaultValue("3") int recipients,

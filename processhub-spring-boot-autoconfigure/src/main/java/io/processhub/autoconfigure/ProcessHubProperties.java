@@ -76,11 +76,9 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	/**
 	 * Properties of the threads that processes run on.
 	 *
-	 * @param workerThreads Maximum number of threads per hub that run the handlers of
-	 * processes, not counting threads that are waiting for a reply from a hub, have been
-	 * blocked for a second, or make up for hung threads. While all threads are busy, each
-	 * process type that occupies less than a quarter of them gets an extra pool, whose
-	 * size is a quarter of this number. Ignored with virtual threads. By default four per
+	 * @param workerThreads Number of threads per hub that run the handlers of processes.
+	 * This number is not a strict limit, because the hub can add threads while all of
+	 * them are busy or blocked. Ignored with virtual threads. By default four per
 	 * processor, at least 16.
 	 */
 	public record Executor(@Nullable Integer workerThreads) {

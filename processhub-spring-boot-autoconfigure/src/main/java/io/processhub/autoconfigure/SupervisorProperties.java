@@ -28,9 +28,9 @@ public record SupervisorProperties(@DefaultValue("100") int maxRestarts, @Defaul
 	 *
 	 * @param initialDelay Delay before the first restart.
 	 * @param multiplier Factor by which the delay grows with each further restart.
-	 * @param maxDelay Maximum delay before a restart. If the crash was caused by a
-	 * message sent to the process, the delay is at most one second, because that message
-	 * has left the mailbox.
+	 * @param maxDelay Maximum delay before a restart. If the crash was caused by an
+	 * exception in the handler of a call, a one-way message or a reminder, the delay is
+	 * at most one second, because that message has left the mailbox.
 	 * @param jitter Maximum fraction of the delay, from 0 to 1, by which it is shortened
 	 * at random.
 	 */

@@ -127,7 +127,7 @@ public enum HubMeter implements MeterDocumentation, DescribedMeter {
 	 * Messages whose handler failed.
 	 */
 	MESSAGE_ERRORS("processhub.message.errors", Meter.Type.COUNTER, null,
-			"Messages whose handler threw an exception, or returned a future that failed", HubTag.TYPE),
+			"Messages whose handling failed, for example because the handler threw an exception", HubTag.TYPE),
 
 	/**
 	 * Handled messages, counted by method.

@@ -38,7 +38,8 @@ public enum HubObservationKey implements KeyName {
 	/**
 	 * The outcome, as an {@link ObservationOutcome}.
 	 */
-	OUTCOME("outcome", "`success`, `partial` or `failure`; `unknown` while it is under way."),
+	OUTCOME("outcome",
+			"`success`, `partial` or `failure`; `unknown` while in progress, or if the handler is abandoned."),
 
 	/**
 	 * The process id.
