@@ -144,6 +144,17 @@ class StateFieldsTests {
 	}
 
 	@Test
+	void finalFieldOfABoundedClassNeedsNoHintWithinItsDefaultCapacity() {
+		StateFields fields = StateFields.of(Feed.class, "feed", "hub");
+		assertThat(fields).isNotNull();
+		Feed feed = new Feed();
+		feed.posts.add("post");
+		byte[] json = new JacksonStoreCodec(List.of("io.processhub.context"), getClass().getClassLoader(), List::of)
+			.write(Objects.requireNonNull(fields.of(feed).handoverState()), fields.type());
+		assertThat(new String(json, StandardCharsets.UTF_8)).contains("post").doesNotContain("fill");
+	}
+
+	@Test
 	void fieldTakesTheValueOfItsEarlierName() {
 		StateFields fields = StateFields.of(Renamed.class, "renamed", "hub");
 		assertThat(fields).isNotNull();

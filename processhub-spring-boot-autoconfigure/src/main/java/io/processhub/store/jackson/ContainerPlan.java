@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +43,11 @@ final class ContainerPlan extends Plan {
 
 	private final @Nullable ContainerKind readAs;
 
+	/**
+	 * Deserializes an empty container of the declared type.
+	 */
+	private final Supplier<@Nullable Object> emptyContainers;
+
 	private final TypeSlot content;
 
 	private final @Nullable KeyPlan keys;
@@ -65,7 +71,8 @@ final class ContainerPlan extends Plan {
 	ContainerPlan(TypeSlot slot, Class<?> found, Plans plans) {
 		JavaType type = slot.type();
 		boolean map = Map.class.isAssignableFrom(found);
-		Object empty = plans.mappers().readOrNull(map ? "{}" : "[]", type);
+		this.emptyContainers = () -> plans.mappers().readOrNull(map ? "{}" : "[]", type);
+		Object empty = this.emptyContainers.get();
 		this.declared = type.getRawClass();
 		this.allowed = plans.mappers().allowed();
 		this.readAs = (empty instanceof Map || empty instanceof Collection) ? ContainerKind.of(empty) : null;
@@ -159,10 +166,7 @@ final class ContainerPlan extends Plan {
 			}
 			inspection.warnings().replacedByPlain(value, position);
 		}
-		if (filled && likeInitial && !NameableClasses.isJdk(this.declared)
-				&& ContainerKind.standard(this.declared.getName()) == null) {
-			// A new instance of the declared class could evict elements, because it has
-			// its default capacity
+		if (filled && likeInitial && isTruncatedByDeclaredClass(value)) {
 			inspection.hint(position, TypeHints.FILL);
 			return true;
 		}
@@ -205,6 +209,31 @@ final class ContainerPlan extends Plan {
 				|| read.type() == ArrayDeque.class || read == ContainerKind.MAP;
 		return (keepsAll && kind.type() != IdentityHashMap.class) || (kind.comparator() == null
 				&& (read == ContainerKind.SET || read.isLike(kind) || read.isLike(kind.withoutSubclass())));
+	}
+
+	/**
+	 * Return whether deserializing the declared type would evict elements, because a new
+	 * instance of a bounded class has its default capacity.
+	 */
+	@SuppressWarnings("unchecked")
+	private boolean isTruncatedByDeclaredClass(Object value) {
+		if (this.readAs == null || NameableClasses.isJdk(this.declared)) {
+			return false;
+		}
+		Object copy = this.emptyContainers.get();
+		try {
+			if (copy instanceof Map<?, ?> map) {
+				((Map<Object, Object>) map).putAll((Map<?, ?>) value);
+			}
+			else if (copy instanceof Collection<?> collection) {
+				((Collection<Object>) collection).addAll((Collection<?>) value);
+			}
+		}
+		catch (RuntimeException ex) {
+			// Jackson does not fill this class, but passes the elements to a creator
+			return false;
+		}
+		return copy != null && ContainerViews.keysOf(copy).size() < ContainerViews.keysOf(value).size();
 	}
 
 	private static boolean isInOrdinalOrder(Object container) {
