@@ -104,10 +104,12 @@ final class StateSalvage {
 			Entry entry = entry(cell);
 			Object step = currentStep(cell, entry);
 			long checkpoints = checkpoints(cell);
-			if (step == entry.step && checkpoints == entry.checkpoints) {
+			// The state that an instance starts with is older than any of its checkpoints
+			if (step == entry.step && (checkpoints == entry.checkpointsAtStep || cell.nextStart() != null)) {
 				return;
 			}
 			entry.step = step;
+			entry.checkpointsAtStep = checkpoints;
 			Supplier<byte @Nullable []> source = source(cell, entry);
 			task = () -> salvage(cell, entry, step, checkpoints, source);
 		}
@@ -211,6 +213,11 @@ final class StateSalvage {
 		 * The step of the process for which the state has been salvaged or is being read.
 		 */
 		private @Nullable Object step;
+
+		/**
+		 * The number of checkpoints when the last read began.
+		 */
+		private long checkpointsAtStep;
 
 	}
 
