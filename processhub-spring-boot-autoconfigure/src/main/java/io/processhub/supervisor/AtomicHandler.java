@@ -132,10 +132,7 @@ final class AtomicHandler {
 			return outcome;
 		}
 		try {
-			// The flush of a CLUSTER process would reject the state only after the writes
-			if (!this.readOnly) {
-				this.instance.captureState();
-			}
+			checkState();
 		}
 		catch (Throwable ex) {
 			return Outcome.failed(outcome.envelope(), ex);
@@ -187,11 +184,12 @@ final class AtomicHandler {
 
 	/**
 	 * Reject a state from which the next handler could take no savepoint. With
-	 * write-through persistence, the next flush rejects such a state.
+	 * write-through persistence, the next flush rejects such a state, but that is too
+	 * late if the handler holds writes.
 	 * @throws RuntimeException if the state cannot be serialized
 	 */
 	void checkState() {
-		if (!this.readOnly && !this.cell.persistence().gatesOutput()) {
+		if (!this.readOnly && (!this.cell.persistence().gatesOutput() || !this.writes.isEmpty())) {
 			this.instance.captureState();
 		}
 	}
