@@ -7,6 +7,7 @@ package io.processhub.engine.tasks;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,11 @@ final class TaskQueues {
 
 	private final TaskPauses pauses;
 
-	private final Set<TaskQueue> waitingForCapacity = new LinkedHashSet<>();
+	/**
+	 * The waiting queues in the order of their turns. The value is {@code false} while a
+	 * queue is being advanced and has not been refused again.
+	 */
+	private final Map<TaskQueue, Boolean> waitingForCapacity = new LinkedHashMap<>();
 
 	final Permits reads = new Permits(ReservedRead.MAX_PROCESSES);
 
@@ -163,17 +168,28 @@ final class TaskQueues {
 	 */
 	boolean hasCapacityFor(TaskQueue queue, boolean idle) {
 		boolean available = this.worker.capacity(queue.id(), idle) > 0;
-		if (!available) {
-			this.waitingForCapacity.add(queue);
+		if (available) {
+			this.waitingForCapacity.remove(queue);
+		}
+		else {
+			this.waitingForCapacity.put(queue, true);
 		}
 		return available;
 	}
 
+	/**
+	 * Advance the waiting queues in their order. A queue that is refused again keeps its
+	 * position, because the free capacity may be only the reserve for idle queues.
+	 */
 	synchronized void onCapacity() {
-		for (int turns = this.waitingForCapacity.size(); turns > 0 && this.worker.capacity(null, true) > 0; turns--) {
-			TaskQueue next = this.waitingForCapacity.iterator().next();
-			this.waitingForCapacity.remove(next);
-			next.advance();
+		for (TaskQueue next : List.copyOf(this.waitingForCapacity.keySet())) {
+			if (this.worker.capacity(null, true) <= 0) {
+				return;
+			}
+			if (this.waitingForCapacity.replace(next, false) != null) {
+				next.advance();
+				this.waitingForCapacity.remove(next, false);
+			}
 		}
 	}
 
