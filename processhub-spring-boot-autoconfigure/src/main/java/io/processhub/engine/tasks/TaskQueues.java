@@ -7,6 +7,7 @@ package io.processhub.engine.tasks;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -182,14 +183,20 @@ final class TaskQueues {
 	 * position, because the free capacity may be only the reserve for idle queues.
 	 */
 	synchronized void onCapacity() {
-		for (TaskQueue next : List.copyOf(this.waitingForCapacity.keySet())) {
-			if (this.worker.capacity(null, true) <= 0) {
+		Set<TaskQueue> advanced = new HashSet<>();
+		while (!this.waitingForCapacity.isEmpty() && this.worker.capacity(null, true) > 0) {
+			TaskQueue next = this.waitingForCapacity.keySet()
+				.stream()
+				.filter((queue) -> !advanced.contains(queue))
+				.findFirst()
+				.orElse(null);
+			if (next == null) {
 				return;
 			}
-			if (this.waitingForCapacity.replace(next, false) != null) {
-				next.advance();
-				this.waitingForCapacity.remove(next, false);
-			}
+			advanced.add(next);
+			this.waitingForCapacity.put(next, false);
+			next.advance();
+			this.waitingForCapacity.remove(next, false);
 		}
 	}
 
