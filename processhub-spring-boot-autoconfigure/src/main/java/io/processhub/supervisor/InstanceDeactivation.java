@@ -262,11 +262,11 @@ final class InstanceDeactivation {
 		if (reason != StopReason.PARTITIONED && !(reason == StopReason.FENCED && conflictAware)) {
 			return;
 		}
-		Snapshot snapshot = (up != null) ? export(up) : null;
-		boolean mergeable = conflictAware && snapshot != null && snapshot.state() != null;
+		Snapshot snapshot = (up != null) ? export(up) : Snapshot.EMPTY;
+		boolean mergeable = conflictAware && snapshot.state() != null;
 		// A process that resumes on this node also needs a snapshot that has only
 		// reminders
-		byte[] state = (snapshot != null) ? SnapshotFormat.write(snapshot) : (up != null) ? null : pendingState();
+		byte[] state = (up != null) ? SnapshotFormat.write(snapshot) : pendingState();
 		if (state != null && (mergeable || reason == StopReason.PARTITIONED)) {
 			this.cell.context.unmergedStates.put(this.cell.id,
 					new UnmergedState(this.cell.assignment(), state, mergeable));
@@ -277,11 +277,12 @@ final class InstanceDeactivation {
 		}
 	}
 
-	private @Nullable Snapshot export(Instance up) {
+	private Snapshot export(Instance up) {
 		StateCapture capture = StateCapture.of(up, false);
 		Snapshot snapshot = capture.snapshot();
 		if (snapshot == null) {
 			reportLoss(capture.reason(), capture.failure());
+			return Snapshot.EMPTY;
 		}
 		return snapshot;
 	}

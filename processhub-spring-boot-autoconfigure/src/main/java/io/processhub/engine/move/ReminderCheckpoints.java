@@ -27,10 +27,10 @@ final class ReminderCheckpoints {
 	 */
 	static List<SlotOperation> operations(String recordId, CapturedState process, long now) {
 		Snapshot checkpoint = process.reminderCheckpoint();
-		return (checkpoint != null)
-				? List
-					.of(new SlotOperation.Checkpoint(recordId, process.epoch(), now, SnapshotFormat.write(checkpoint)))
-				: List.of();
+		if (checkpoint == null) {
+			return List.of();
+		}
+		return List.of(new SlotOperation.Checkpoint(recordId, process.epoch(), now, SnapshotFormat.write(checkpoint)));
 	}
 
 }
