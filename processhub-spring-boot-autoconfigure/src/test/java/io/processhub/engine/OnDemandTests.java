@@ -101,6 +101,7 @@ class OnDemandTests {
 		this.cluster.await(this.first.hub.call("room-stopped", "add"));
 		this.cluster.await(this.first.hub.call("room-reminded", Map.of("once", IDLE.multipliedBy(10))));
 		this.cluster.await(this.first.hub.start(ProcessSpec.of("room-tagged", TestCluster.TYPE).withTag("vip")));
+		this.cluster.await(this.first.hub.call("room-tagged", "add"));
 		this.cluster.advance(IDLE.multipliedBy(2));
 		assertThat(this.cluster.directory()).isEmpty();
 		this.cluster.onDemand = new OnDemand("room-*", null);
@@ -110,8 +111,9 @@ class OnDemandTests {
 		assertThat(this.cluster.await(member.engine.isPresent("room-stopped"))).isTrue();
 		assertThat(this.cluster.await(member.hub.stop("room-stopped")).stopped()).containsExactly("room-stopped");
 		assertThat(count(member, "room-stopped")).isZero();
-		assertThat(count(member, "room-tagged")).isZero();
-		assertThat(member.hub.lookup("room-tagged").orElseThrow().tag()).isEqualTo("vip");
+		assertThat(count(member, "room-tagged")).isOne();
+		assertThat(member.hub.lookup("room-tagged").orElseThrow().tag()).as("a call does not read the stored spec")
+			.isNull();
 		this.cluster.advance(IDLE.multipliedBy(10));
 		assertThat(this.cluster.directory()).containsKey("room-reminded");
 		assertThat(count(member, "room-reminded")).isOne();

@@ -221,8 +221,8 @@ public final class AbsentRecipients {
 
 	/**
 	 * Return whether a process is passivated although its type has no idle time, for
-	 * example after a start that timed out. Such a process is activated by a regular
-	 * start.
+	 * example after a start that timed out. Only a regular start activates such a
+	 * process.
 	 */
 	private boolean needsRegularStart(ProcessStore processes, String id) {
 		ProcessType type = OnDemand.find(this.context.types().values(), id);

@@ -38,8 +38,9 @@ import io.processhub.time.Backoff;
 
 /**
  * Manages passivated processes, which have been idle for a while and exist only in the
- * store. The processes of an on-demand type without an idle timeout are looked up too,
- * because an earlier version of the application may have passivated them.
+ * store. The processes of an on-demand type without an idle timeout can also be stopped
+ * and activated for their reminders, because an earlier version of the application may
+ * have passivated them.
  */
 public final class PassivatedProcesses {
 
@@ -127,10 +128,11 @@ public final class PassivatedProcesses {
 	}
 
 	/**
-	 * Return the specs of those of the given processes that are passivated.
+	 * Return the specs of those of the given processes that are passivated. Types without
+	 * an idle timeout are skipped, which saves a round trip in the first call to each id.
 	 */
 	public CompletionStage<List<StoredSpec>> find(Collection<String> ids) {
-		List<String> wanted = ids.stream().filter(this::mayBePassivated).toList();
+		List<String> wanted = this.used ? ids.stream().filter(this::mayPassivate).toList() : List.of();
 		return lookUp(wanted).thenApply(this::read);
 	}
 
