@@ -29,6 +29,7 @@ import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.process.When;
+import io.processhub.state.PersistenceSettings;
 import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -117,6 +118,20 @@ class OnDemandTests {
 		this.cluster.advance(IDLE.multipliedBy(10));
 		assertThat(this.cluster.directory()).containsKey("room-reminded");
 		assertThat(count(member, "room-reminded")).isOne();
+	}
+
+	@Test
+	void storeIsNotAskedForAnIdThatBelongsToATypeWithoutAStore() {
+		TestCluster mixed = new TestCluster();
+		mixed.durability = Durability.STORE;
+		mixed.onDemand = new OnDemand("room-*", null);
+		mixed.types = (name) -> List.of(TestCluster.TYPE, "lobby");
+		mixed.typeChange = (type) -> type.name().equals("lobby")
+				? type.withPersistence(PersistenceSettings.NONE).withOnDemand(new OnDemand("room-lobby-*", null))
+				: type;
+		Member member = mixed.join("m1");
+		mixed.storeAway = true;
+		assertThat(mixed.await(member.engine.isPresent("room-lobby-1"))).isFalse();
 	}
 
 	@Test

@@ -215,6 +215,19 @@ class AtomicHandlerTests {
 		assertThat(view("stored-recipient").entries()).isEmpty();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "stored", "replicated", "copied" })
+	void durableMessageWhoseHandlerMakesTheStateTooLargeSendsNoMessage(String id) {
+		this.hub.call(id, new Add("x".repeat((16 << 20) - 400_000))).join();
+		String excess = "y".repeat(800_000);
+		this.application.once(excess, (context) -> {
+			this.hub.send("stored-recipient", new Add("sent"), SendOptions.durable());
+			return "done";
+		});
+		this.hub.send(id, new Add(excess), SendOptions.durable()).join();
+		assertThat(view("stored-recipient").entries()).isEmpty();
+	}
+
 	@Test
 	void backgroundProcessIsRefusedAtStartup() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();

@@ -150,6 +150,20 @@ class HungProcessTests {
 	}
 
 	@Test
+	void blockedReadOfTheFieldsIsNotRepeatedForAProcessWithACheckpoint() {
+		SimulatedMember first = join("first");
+		String id = start(first, "AUTO", 1).get(0);
+		run(Duration.ofSeconds(3));
+		first.hub().send(id, 1L);
+		hang(first, id, Tally.Hang.HANDLER);
+		this.plan.readsBlock = true;
+		join("second");
+		this.cluster.leave(first);
+		run(Duration.ofSeconds(10));
+		assertThat(this.plan.blockedReads).isOne();
+	}
+
+	@Test
 	void salvagedStateDoesNotReturnInALaterFailover() {
 		SimulatedMember first = join("first");
 		List<String> ids = start(first, "NONE", 10);

@@ -60,6 +60,13 @@ class IsolationPlan extends SimulationPlan {
 	boolean keepsChanging;
 
 	/**
+	 * Whether a read of the fields blocks, as it does if a hung handler holds their lock.
+	 */
+	boolean readsBlock;
+
+	int blockedReads;
+
+	/**
 	 * The number of {@code AUTO} instances whose constructors are due to hang.
 	 */
 	int hungConstructors;
@@ -82,6 +89,13 @@ class IsolationPlan extends SimulationPlan {
 			this.calls.block(member, hangTime());
 		}
 		return due;
+	}
+
+	void beforeRead(SimulatedMember member) {
+		if (this.readsBlock) {
+			this.blockedReads++;
+			this.calls.block(member, hangTime());
+		}
 	}
 
 	Duration hangTime() {

@@ -63,6 +63,7 @@ final class Tally implements ProcessLifecycle {
 
 			@Override
 			public Long handoverState() {
+				Tally.this.plan.beforeRead(Tally.this.member);
 				return Tally.this.plan.keepsChanging ? Tally.this.count++ : Tally.this.count;
 			}
 

@@ -243,6 +243,21 @@ class JdbcStoreTransactionTests {
 			assertThat(this.outcomes).map(CompletableFuture::join).containsExactly(true, false);
 		}
 
+		@Test
+		void newTransactionMaySaveARowThatARollbackToASavepointHasUnlocked() {
+			assumeSavepoints();
+			assumeTrue(this.setup.isPostgresql() || this.setup.isEmbedded(), "InnoDB keeps the locks");
+			inTransaction(() -> {
+				nested().executeWithoutResult((savepoint) -> {
+					save();
+					savepoint.setRollbackOnly();
+				});
+				template(TransactionDefinition.PROPAGATION_REQUIRES_NEW).executeWithoutResult((status) -> save());
+			});
+			assertThat(this.outcomes).map(CompletableFuture::join).containsExactly(false, true);
+			assertThat(states()).isOne();
+		}
+
 		@ParameterizedTest
 		@ValueSource(booleans = { false, true })
 		void nestedTransactionsThatEndInEitherWayLeaveTheOuterOneIntact(boolean state) {
