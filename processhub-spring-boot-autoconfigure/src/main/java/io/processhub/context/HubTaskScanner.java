@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -44,6 +45,7 @@ import io.processhub.supervisor.definition.TypeNames;
 import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.handler.MethodInvokers;
 import io.processhub.supervisor.handler.OnMessageHandlers;
+import io.processhub.supervisor.handler.Publishers;
 import io.processhub.supervisor.handler.ReactiveTypes;
 import io.processhub.value.StoredNames;
 
@@ -189,6 +191,10 @@ public final class HubTaskScanner {
 				!method.getReturnType().getName().equals("kotlinx.coroutines.flow.Flow")
 						|| ReactiveTypes.isReactive(method.getReturnType()),
 				"a task that returns a Flow needs the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
+		Assert.state(
+				ReactiveTypes.REACTOR_PRESENT || !(Flow.Publisher.class.isAssignableFrom(method.getReturnType())
+						|| Publishers.isStream(method.getReturnType())),
+				"a task that returns a publisher needs the dependency io.projectreactor:reactor-core");
 		String problem = ReactiveTypes.findSuspensionProblem(method, bean.userClass());
 		Assert.state(problem == null, () -> String.valueOf(problem));
 	}
