@@ -631,15 +631,70 @@ class TransactionalHandlerTests {
 		@Test
 		void checkpointIgnoresATransactionOnAnotherDataSourceAlthoughItHasQueriedTheStore() throws Objection {
 			open("method");
-			TransactionTemplate other = new TransactionTemplate(
-					new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
-			this.script.on("second", (handler) -> other.executeWithoutResult((status) -> {
+			this.script.on("second", (handler) -> inOtherTransaction(true, () -> {
 				handler.jdbc().queryForObject("SELECT 1", Integer.class);
 				handler.context().checkpoint();
-				status.setRollbackOnly();
 			}));
 			this.account.note("second");
 			assertEntries("first", "second");
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void checkpointInATransactionOnAnotherDataSourceCommitsWithTheEnclosingOne(boolean aroundHandler)
+				throws Objection {
+			open("method");
+			this.script.on("second", (handler) -> handler.transaction().executeWithoutResult((status) -> {
+				handler.write("second");
+				inOtherTransaction(true, handler.context()::checkpoint);
+			}));
+			bookOrNote(aroundHandler, "second");
+			assertWrittenOnEitherNode("first", "second");
+		}
+
+		@ParameterizedTest
+		@ValueSource(booleans = { false, true })
+		void checkpointInATransactionOnAnotherDataSourceRollsBackWithTheEnclosingOne(boolean aroundHandler)
+				throws Objection {
+			open("method");
+			this.script.on("undone", (handler) -> handler.transaction().executeWithoutResult((status) -> {
+				handler.write("undone");
+				inOtherTransaction(false, handler.context()::checkpoint);
+				rollBack(handler, Rollback.EXCEPTION);
+			}));
+			assertThatException().isThrownBy(() -> bookOrNote(aroundHandler, "undone")).withMessage("Declined");
+			assertWrittenOnEitherNode("first");
+		}
+
+		@Test
+		void checkpointJoinsATransactionWithinOneOnAnotherDataSource() throws Objection {
+			open("method");
+			this.script.on("second",
+					(handler) -> inOtherTransaction(true, () -> handler.transaction().executeWithoutResult((status) -> {
+						handler.write("second");
+						handler.context().checkpoint();
+					})));
+			this.account.note("second");
+			assertWrittenOnEitherNode("first", "second");
+		}
+
+		private void bookOrNote(boolean transactional, String entry) throws Objection {
+			if (transactional) {
+				this.account.book(entry);
+			}
+			else {
+				this.account.note(entry);
+			}
+		}
+
+		private static void inOtherTransaction(boolean rollsBack, Runnable work) {
+			new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+				.executeWithoutResult((status) -> {
+					work.run();
+					if (rollsBack) {
+						status.setRollbackOnly();
+					}
+				});
 		}
 
 		@Test

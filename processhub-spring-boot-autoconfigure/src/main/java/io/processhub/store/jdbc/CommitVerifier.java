@@ -19,6 +19,7 @@ import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.CollectionUtils;
 
 /**
@@ -45,10 +46,16 @@ public final class CommitVerifier implements TransactionExecutionListener {
 			if (beginFailure == null && transaction instanceof DefaultTransactionStatus status
 					&& status.isNewSynchronization() && !status.isReadOnly()) {
 				TransactionSynchronizationManager.registerSynchronization(new Checks(status));
+				if (JDBC_PRESENT) {
+					ConnectionSynchronizations.track(status);
+				}
 			}
 		}
 
 	};
+
+	private static final boolean JDBC_PRESENT = ClassUtils
+		.isPresent("org.springframework.jdbc.datasource.ConnectionHolder", CommitVerifier.class.getClassLoader());
 
 	private final TransactionManager manager;
 

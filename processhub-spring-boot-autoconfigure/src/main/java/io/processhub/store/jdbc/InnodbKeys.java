@@ -83,7 +83,7 @@ final class InnodbKeys implements TransactionSynchronization {
 			return keys;
 		}
 		InnodbKeys keys = new InnodbKeys(resource, jdbc, database, dialect);
-		TransactionSynchronizationManager.registerSynchronization(keys);
+		transaction.register(keys);
 		TransactionSynchronizationManager.bindResource(resource, keys);
 		return keys;
 	}

@@ -55,7 +55,7 @@ final class SilentRollbackGuard implements TransactionSynchronization {
 		this.holder = holder;
 		this.connection = holder.getConnection();
 		this.probe = probe;
-		this.deferred = CommitVerifier.register(this::check);
+		this.deferred = !ConnectionSynchronizations.isSuspended(holder) && CommitVerifier.register(this::check);
 	}
 
 	@Override

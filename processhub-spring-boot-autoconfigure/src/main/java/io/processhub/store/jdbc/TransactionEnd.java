@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 import org.springframework.core.Ordered;
@@ -58,16 +59,18 @@ public final class TransactionEnd implements TransactionSynchronization {
 	 * exceptionally if the outcome is unknown
 	 */
 	public static CompletionStage<Boolean> next() {
-		return next(TransactionOutcome::of);
+		return next(TransactionOutcome::of, TransactionSynchronizationManager::registerSynchronization);
 	}
 
 	/**
-	 * Return the outcome of the current transaction.
+	 * Return the outcome of a transaction.
 	 * @param outcome returns the outcome for the status that the manager reports
+	 * @param registrar registers a synchronization with the transaction
 	 */
-	static CompletionStage<Boolean> next(IntFunction<TransactionOutcome> outcome) {
+	static CompletionStage<Boolean> next(IntFunction<TransactionOutcome> outcome,
+			Consumer<TransactionSynchronization> registrar) {
 		TransactionEnd end = new TransactionEnd(outcome);
-		TransactionSynchronizationManager.registerSynchronization(end);
+		registrar.accept(end);
 		return end.committed;
 	}
 

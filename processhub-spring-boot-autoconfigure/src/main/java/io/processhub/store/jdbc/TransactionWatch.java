@@ -98,10 +98,17 @@ final class TransactionWatch implements TransactionSynchronization {
 
 	private static TransactionWatch start(Key key, TransactionMarkers markers) {
 		TransactionWatch watch = new TransactionWatch(key, markers);
-		TransactionSynchronizationManager.registerSynchronization(watch);
-		TransactionSynchronizationManager.registerSynchronization(watch.silentRollback);
+		watch.register(watch);
+		watch.register(watch.silentRollback);
 		TransactionSynchronizationManager.bindResource(key, watch);
 		return watch;
+	}
+
+	/**
+	 * Register a synchronization with the watched transaction.
+	 */
+	void register(TransactionSynchronization synchronization) {
+		ConnectionSynchronizations.register(this.key.holder(), synchronization);
 	}
 
 	/**
@@ -120,7 +127,7 @@ final class TransactionWatch implements TransactionSynchronization {
 	 * @return completes as {@link TransactionEnd#next()} does
 	 */
 	CompletionStage<Boolean> end() {
-		return TransactionEnd.next((status) -> this.outcome);
+		return TransactionEnd.next((status) -> this.outcome, this::register);
 	}
 
 	/**

@@ -53,7 +53,7 @@ final class UncommittedMessages implements TransactionSynchronization {
 			return messages;
 		}
 		UncommittedMessages messages = new UncommittedMessages(transaction, jdbc, rows);
-		TransactionSynchronizationManager.registerSynchronization(messages);
+		transaction.register(messages);
 		TransactionSynchronizationManager.bindResource(key, messages);
 		return messages;
 	}

@@ -226,8 +226,39 @@ class JdbcStoreTransactionTests {
 
 		@Test
 		void transactionOfAnotherDatabaseIsNotJoined() {
+			inOtherDatabase(() -> assertThat(this.store.transaction()).isNull());
+		}
+
+		@Test
+		void rollbackToASavepointWithinATransactionOfAnotherDatabaseUndoesASave() {
+			assumeSavepoints();
+			inTransaction(() -> inOtherDatabase(() -> nested().executeWithoutResult((savepoint) -> {
+				save();
+				savepoint.setRollbackOnly();
+			})));
+			assertRolledBack();
+		}
+
+		@Test
+		void jdbcTransactionWithinAJpaTransactionReportsItsOwnOutcome() {
+			assumeTrue(this.setup.isJpa());
+			JdbcTransactionManager manager = new JdbcTransactionManager(this.context.getBean(DataSource.class));
+			manager.addListener(CommitVerifier.FIRST);
+			manager.addListener(new CommitVerifier(manager));
+			this.transaction.executeWithoutResult((outer) -> {
+				new TransactionTemplate(manager).executeWithoutResult((inner) -> {
+					send();
+					inOtherDatabase(this::save);
+				});
+				outer.setRollbackOnly();
+			});
+			assertThat(this.outcomes).map(CompletableFuture::join).containsExactly(true, true);
+			assertThat(List.of(states(), messages())).containsOnly(1);
+		}
+
+		private static void inOtherDatabase(Runnable work) {
 			new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
-				.executeWithoutResult((status) -> assertThat(this.store.transaction()).isNull());
+				.executeWithoutResult((status) -> work.run());
 		}
 
 		@Test
