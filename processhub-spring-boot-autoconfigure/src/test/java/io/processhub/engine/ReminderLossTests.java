@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -18,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.util.Assert;
 
 import io.processhub.ProcessSpec;
 import io.processhub.RestartPolicy;
@@ -86,6 +90,35 @@ class ReminderLossTests {
 		this.busy.completeExceptionally(new IllegalStateException("Interrupted"));
 		this.cluster.await(move);
 		assertThat(countLater(first, id)).isEqualTo(1L);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "AUTO, false", "CLUSTER, false", "STORE, false", "CLUSTER, true", "STORE, true" })
+	void reminderIsRetriedIfItsHandlerFailsAfterACheckpointAndTheRestartFailsToo(Durability durability, boolean moves) {
+		AtomicInteger starts = new AtomicInteger();
+		this.cluster.durability = durability;
+		this.cluster.instances = (member) -> () -> new Counter(this.cluster) {
+
+			@Override
+			public void started(ProcessContext context) {
+				Assert.state(starts.incrementAndGet() != 2 || member.name.equals("m1"), "Told not to restart");
+				super.started(context);
+			}
+
+		};
+		useType(UnaryOperator.identity(), hangOnFirstAdd(true));
+		Member first = this.cluster.join("m1");
+		Member second = this.cluster.join("m2");
+		String id = this.cluster.startOn(second);
+		call(first, id, Map.of("once", SOON));
+		this.cluster.advance(SOON.plus(MOMENT));
+		Member target = moves ? first : second;
+		CompletableFuture<Void> move = first.hub.move(id, target.hub.localNode());
+		this.cluster.advance(MOMENT);
+		this.busy.completeExceptionally(new IllegalStateException("Interrupted"));
+		assertThat(countLater(first, id)).isEqualTo(1L);
+		assertThat(move).isCompleted();
+		assertThat(first.hub.lookup(id).orElseThrow().node()).isEqualTo(target.hub.localNode());
 	}
 
 	@Test

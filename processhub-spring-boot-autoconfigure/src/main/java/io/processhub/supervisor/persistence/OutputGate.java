@@ -103,6 +103,12 @@ final class OutputGate {
 
 	private boolean persistedByCheckpoint;
 
+	/**
+	 * Whether the instance has started with a {@linkplain #hasUnsavedRetry() retry} that
+	 * no snapshot has persisted yet.
+	 */
+	private boolean retryInherited;
+
 	private final PersistedReminders persistedReminders = new PersistedReminders();
 
 	private Reminders flushingReminders = Reminders.NONE;
@@ -175,6 +181,7 @@ final class OutputGate {
 		this.calls = snapshot.deduplicationTable();
 		this.persisted = snapshot.state();
 		this.persistedKnown = stored || (this.persistedKnown && this.restarting);
+		this.retryInherited = this.restarting && hasUnsavedRetry();
 		this.persistedByCheckpoint = false;
 		this.restarting = false;
 		// A state that was just handed over by another node is not persisted anywhere
@@ -569,6 +576,7 @@ final class OutputGate {
 			this.unpersistedCalls.onPersisted(sequence);
 			this.persistedByCheckpoint = sequence != this.flushingSequence;
 			this.persistedKnown = true;
+			this.retryInherited = false;
 		}
 	}
 
@@ -591,8 +599,12 @@ final class OutputGate {
 		requestWriteInNextFlush();
 	}
 
-	boolean hasReplacedReminders() {
-		return this.persistedReminders.hasOverrides();
+	/**
+	 * Return whether a checkpoint has persisted the delivery of a reminder whose retry
+	 * exists only in memory.
+	 */
+	boolean hasUnsavedRetry() {
+		return this.retryInherited || (this.persistedByCheckpoint && this.persistedReminders.hasOverrides());
 	}
 
 }

@@ -554,7 +554,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 	public boolean hasUnsavedRetry() {
 		// A checkpoint has removed the reminder from the row, and another node would read
 		// that row instead of a handover
-		return this.stored && this.gate.isPersistedByCheckpoint() && this.gate.hasReplacedReminders();
+		return this.stored && this.gate.hasUnsavedRetry();
 	}
 
 	// Callbacks for an instance that crashes, stops or moves

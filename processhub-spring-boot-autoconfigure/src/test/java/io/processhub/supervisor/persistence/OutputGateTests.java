@@ -34,4 +34,33 @@ class OutputGateTests {
 		assertThat(gate.restart().reminders().byName()).containsOnlyKeys("other");
 	}
 
+	@Test
+	void retryAfterACheckpointStaysUnsavedAcrossRestartsUntilItIsFlushed() {
+		OutputGate gate = gateWithUnsavedRetry();
+		gate.begin(gate.restart(), true);
+		Snapshot snapshot = gate.restart();
+		gate.begin(snapshot, true);
+		assertThat(gate.beginFlush(null, snapshot.reminders())).isTrue();
+		assertThat(gate.hasUnsavedRetry()).isTrue();
+		gate.acknowledge(null);
+		assertThat(gate.hasUnsavedRetry()).isFalse();
+	}
+
+	@Test
+	void instanceThatStartsFromAnotherSnapshotHasNoUnsavedRetry() {
+		OutputGate gate = gateWithUnsavedRetry();
+		gate.begin(Snapshot.EMPTY, true);
+		assertThat(gate.hasUnsavedRetry()).isFalse();
+	}
+
+	private static OutputGate gateWithUnsavedRetry() {
+		OutputGate gate = new OutputGate(new TestCell(Durability.STORE));
+		gate.begin(Snapshot.EMPTY, true);
+		gate.persisted(gate.nextSequence(), null, Reminders.NONE);
+		assertThat(gate.hasUnsavedRetry()).isFalse();
+		gate.replaceReminder("retry", new Reminder(5, 0, null, null, -1, null, new byte[] { 1 }, -1, 5, 0, Map.of()));
+		assertThat(gate.hasUnsavedRetry()).isTrue();
+		return gate;
+	}
+
 }
