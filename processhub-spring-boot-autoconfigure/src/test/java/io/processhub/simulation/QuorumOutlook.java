@@ -5,8 +5,10 @@
 
 package io.processhub.simulation;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,9 +50,10 @@ final class QuorumOutlook {
 	private final Set<String> absent = new HashSet<>();
 
 	/**
-	 * The nodes whose last side with a quorum consisted of two nodes.
+	 * For each node whose last side with a quorum consisted of two nodes, those two
+	 * nodes.
 	 */
-	private final Set<SimulatedMember> inWorkingGroupOfTwo = new HashSet<>();
+	private final Map<SimulatedMember, List<SimulatedMember>> workingGroupsOfTwo = new HashMap<>();
 
 	private final Set<String> shutDownMemberIds = new HashSet<>();
 
@@ -66,8 +69,9 @@ final class QuorumOutlook {
 
 	/**
 	 * Whether a dynamic quorum has shrunk to two nodes during a partition, and one of
-	 * them has crashed while a third node was absent. The other nodes then assume that
-	 * the two lost nodes may have formed a quorum, until no node is absent.
+	 * them has crashed, or has shut down apart from the other one, while a third node was
+	 * absent. The other nodes then assume that the two lost nodes may have formed a
+	 * quorum, until no node is absent.
 	 */
 	private boolean workingGroupHalved;
 
@@ -93,14 +97,21 @@ final class QuorumOutlook {
 
 	void crashed(SimulatedMember member) {
 		observeWorkingGroup(member);
-		this.workingGroupHalved |= !this.absent.isEmpty() && isInDynamicQuorumOfTwo(member);
+		this.workingGroupHalved |= mayHalveWorkingGroup() && this.workingGroupsOfTwo.containsKey(member);
 		this.absent.add(member.name());
 		this.crashes++;
 	}
 
-	private boolean isInDynamicQuorumOfTwo(SimulatedMember member) {
+	private boolean mayHalveWorkingGroup() {
 		return this.cluster.plan().strategies().partitionTolerance() instanceof DynamicQuorum
-				&& this.cluster.isDivided() && this.inWorkingGroupOfTwo.contains(member);
+				&& this.cluster.isDivided() && !this.absent.isEmpty();
+	}
+
+	private boolean isSeparatedFromItsOnlyPartner(SimulatedMember member) {
+		return this.workingGroupsOfTwo.entrySet()
+			.stream()
+			.anyMatch((group) -> group.getKey().isUp() && group.getValue().contains(member)
+					&& group.getKey().side() != member.side());
 	}
 
 	void observeWorkingGroup(SimulatedMember member) {
@@ -109,10 +120,10 @@ final class QuorumOutlook {
 		}
 		int size = member.side().members().size();
 		if (size == 2) {
-			this.inWorkingGroupOfTwo.add(member);
+			this.workingGroupsOfTwo.put(member, List.copyOf(member.side().members()));
 		}
 		else if (size > 2) {
-			this.inWorkingGroupOfTwo.remove(member);
+			this.workingGroupsOfTwo.remove(member);
 		}
 	}
 
@@ -122,6 +133,7 @@ final class QuorumOutlook {
 
 	void left(SimulatedMember member) {
 		this.shutDownMemberIds.add(member.local());
+		this.workingGroupHalved |= mayHalveWorkingGroup() && isSeparatedFromItsOnlyPartner(member);
 		if (this.cluster.isDivided()) {
 			this.leftUnseen.add(member.name());
 			if (this.cluster.plan().usesMemberList() && this.cluster.memberList().memberIds().isEmpty()) {

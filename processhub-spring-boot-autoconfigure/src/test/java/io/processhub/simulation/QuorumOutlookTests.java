@@ -6,6 +6,7 @@
 package io.processhub.simulation;
 
 import java.util.Collections;
+import java.util.List;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import io.processhub.annotation.Durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -87,6 +89,35 @@ class QuorumOutlookTests {
 		given(this.cluster.plan()).willReturn(QuorumPlan.majority(Durability.CLUSTER, 5));
 		this.outlook.crashed(member("n2", 2));
 		assertThat(this.outlook.awaitableNodes()).isEmpty();
+	}
+
+	@Test
+	void shutdownApartFromTheOnlyPartnerAllowsAWaitForTheAbsentNode() {
+		this.outlook.left(partnerOf(member("n2", 2)));
+		assertThat(this.outlook.awaitableNodes()).contains("n1");
+	}
+
+	@Test
+	void shutdownBesideTheOnlyPartnerAllowsNoWaitForTheAbsentNode() {
+		SimulatedMember remaining = member("n2", 2);
+		SimulatedMember leaving = partnerOf(remaining);
+		willReturn(remaining.side()).given(leaving).side();
+		this.outlook.left(leaving);
+		assertThat(this.outlook.awaitableNodes()).doesNotContain("n1");
+	}
+
+	@Test
+	void shutdownOutsideTheGroupOfTwoAllowsNoWaitForTheAbsentNode() {
+		partnerOf(member("n2", 2));
+		this.outlook.left(member("n4", 1));
+		assertThat(this.outlook.awaitableNodes()).doesNotContain("n1");
+	}
+
+	private SimulatedMember partnerOf(SimulatedMember member) {
+		SimulatedMember partner = member("n3", 1);
+		given(member.side().members()).willReturn(List.of(member, partner));
+		this.outlook.observeWorkingGroup(member);
+		return partner;
 	}
 
 	private static SimulatedMember member(String name, int sideSize) {

@@ -70,10 +70,11 @@ class QuorumSimulationTests {
 
 	/**
 	 * In these courses, one of five nodes is lost permanently. The working group then
-	 * shrinks to two nodes, and one of them crashes, before or after their separation.
+	 * shrinks to two nodes. One of them crashes, before or after their separation, or
+	 * shuts down after it.
 	 */
 	@ParameterizedTest
-	@ValueSource(longs = { 1798885315, 1798923291 })
+	@ValueSource(longs = { 1798885315, 1798923291, 1799120053 })
 	void halvedWorkingGroupContinuesWithoutLossAfterAQuorumReset(long seed) {
 		SimulationPlan plan = QuorumPlan.dynamic(Durability.CLUSTER, 5);
 		SimulationRun.Result run = SimulationRun.of(plan.course(seed), plan);
