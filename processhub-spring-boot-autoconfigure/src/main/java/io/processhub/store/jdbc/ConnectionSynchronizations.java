@@ -29,38 +29,46 @@ final class ConnectionSynchronizations implements TransactionSynchronization {
 	private final List<TransactionSynchronization> pending = new ArrayList<>(0);
 
 	/**
-	 * The suspended transaction whose connection this transaction has taken over. A JDBC
-	 * transaction does so within a JPA transaction on the same data source.
+	 * Whether the holder was marked as synchronized when the transaction began. A JDBC
+	 * transaction within a JPA transaction on the same data source takes the connection
+	 * over, and sets that mark until it ends.
 	 */
-	private final @Nullable Object outer;
+	private final boolean marked;
 
 	private ConnectionSynchronizations(ConnectionHolder holder) {
 		this.key = new Key(holder);
-		this.outer = TransactionSynchronizationManager.unbindResourceIfPossible(this.key);
+		this.marked = holder.isSynchronizedWithTransaction();
 	}
 
 	/**
 	 * Track the suspensions of a transaction that has just begun, if the transaction has
-	 * a JDBC connection.
+	 * a JDBC connection of its own.
 	 */
 	static void track(DefaultTransactionStatus status) {
 		if (status.hasTransaction() && status.getTransaction() instanceof JdbcTransactionObjectSupport transaction
-				&& transaction.hasConnectionHolder()) {
+				&& transaction.hasConnectionHolder()
+				&& !TransactionSynchronizationManager.hasResource(new Key(transaction.getConnectionHolder()))) {
 			TransactionSynchronizationManager
 				.registerSynchronization(new ConnectionSynchronizations(transaction.getConnectionHolder()));
 		}
 	}
 
 	static boolean isSuspended(ConnectionHolder holder) {
-		return TransactionSynchronizationManager.hasResource(new Key(holder));
+		return findSuspended(holder) != null;
+	}
+
+	private static @Nullable ConnectionSynchronizations findSuspended(ConnectionHolder holder) {
+		Object resource = TransactionSynchronizationManager.getResource(new Key(holder));
+		return (resource instanceof ConnectionSynchronizations suspended
+				&& suspended.marked == holder.isSynchronizedWithTransaction()) ? suspended : null;
 	}
 
 	/**
 	 * Register a synchronization now, or when the transaction of the connection resumes.
 	 */
 	static void register(ConnectionHolder holder, TransactionSynchronization synchronization) {
-		Object resource = TransactionSynchronizationManager.getResource(new Key(holder));
-		if (resource instanceof ConnectionSynchronizations suspended) {
+		ConnectionSynchronizations suspended = findSuspended(holder);
+		if (suspended != null) {
 			suspended.pending.add(synchronization);
 			TransactionSynchronizationManager.registerSynchronization(new SavepointForwarder(synchronization));
 		}
@@ -83,9 +91,8 @@ final class ConnectionSynchronizations implements TransactionSynchronization {
 
 	@Override
 	public void afterCompletion(int status) {
-		if (this.outer != null) {
-			TransactionSynchronizationManager.bindResource(this.key, this.outer);
-		}
+		// Spring does not resume after another synchronization has failed to suspend
+		TransactionSynchronizationManager.unbindResourceIfPossible(this.key);
 	}
 
 	private record Key(ConnectionHolder holder) {

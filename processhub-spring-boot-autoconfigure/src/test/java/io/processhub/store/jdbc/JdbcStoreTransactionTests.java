@@ -239,21 +239,22 @@ class JdbcStoreTransactionTests {
 			assertRolledBack();
 		}
 
-		@Test
-		void jdbcTransactionWithinAJpaTransactionReportsItsOwnOutcome() {
+		@ParameterizedTest
+		@CsvSource({ "true, true", "true, false", "false, true", "false, false" })
+		void jdbcTransactionWithinAJpaTransactionReportsItsOwnOutcome(boolean verified, boolean commits) {
 			assumeTrue(this.setup.isJpa());
 			JdbcTransactionManager manager = new JdbcTransactionManager(this.context.getBean(DataSource.class));
-			manager.addListener(CommitVerifier.FIRST);
-			manager.addListener(new CommitVerifier(manager));
-			this.transaction.executeWithoutResult((outer) -> {
-				new TransactionTemplate(manager).executeWithoutResult((inner) -> {
-					send();
-					inOtherDatabase(this::save);
-				});
-				outer.setRollbackOnly();
-			});
-			assertThat(this.outcomes).map(CompletableFuture::join).containsExactly(true, true);
-			assertThat(List.of(states(), messages())).containsOnly(1);
+			if (verified) {
+				manager.setTransactionExecutionListeners(List.of(CommitVerifier.FIRST, new CommitVerifier(manager)));
+			}
+			TransactionTemplate jdbcTransaction = new TransactionTemplate(manager);
+			this.transaction.executeWithoutResult((outer) -> jdbcTransaction.executeWithoutResult((inner) -> {
+				inOtherDatabase(this::messages);
+				send();
+				(commits ? outer : inner).setRollbackOnly();
+			}));
+			assertThat(this.outcomes).map(CompletableFuture::join).containsExactly(commits);
+			assertThat(messages()).isEqualTo(commits ? 1 : 0);
 		}
 
 		private static void inOtherDatabase(Runnable work) {
