@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import io.processhub.cluster.MemberListRow;
 import io.processhub.cluster.MemberListStore;
+import io.processhub.annotation.Durability;
 import io.processhub.directory.ProcessRecord;
 
 /**
@@ -77,6 +78,8 @@ class SimulatedMemberList extends MemberListRow {
 	private long lastOutage = Long.MIN_VALUE;
 
 	private long lastExpiry = Long.MIN_VALUE;
+
+	private long lastBlockedReadmission = Long.MIN_VALUE;
 
 	SimulatedMemberList(SimulatedCluster cluster) {
 		super(cluster.world()::millis);
@@ -179,6 +182,9 @@ class SimulatedMemberList extends MemberListRow {
 		if (this.cluster.calmMillis() >= REPAIR_MILLIS) {
 			this.withOnlyCopy.clear();
 		}
+		if (isReadmissionBlocked()) {
+			this.lastBlockedReadmission = this.world.millis();
+		}
 		recordOnlyCopy();
 	}
 
@@ -278,6 +284,19 @@ class SimulatedMemberList extends MemberListRow {
 		ProcessRecord record = caller.side().record(id);
 		return record != null && memberIds().contains(record.node()) && countGone(List.of(record.node())) > 0
 				&& isUnavailable() && find(memberIds()).filter(SimulatedMember::isAlive).allMatch(this.disconnected);
+	}
+
+	/**
+	 * Return whether {@code CLUSTER} processes may have waited at or after the given
+	 * time, because no member could add the nodes with their state to the list again.
+	 */
+	boolean hasBlockedReadmissionSince(long millis) {
+		return this.cluster.plan().durability() == Durability.CLUSTER && this.lastBlockedReadmission > millis - 7000;
+	}
+
+	private boolean isReadmissionBlocked() {
+		return !inSyncIds().isEmpty() && inSyncIds().stream().noneMatch(memberIds()::contains) && !memberIds().isEmpty()
+				&& find(memberIds()).allMatch(this.disconnected);
 	}
 
 	/**

@@ -85,6 +85,12 @@ class StoreQuorumSimulationTests {
 	}
 
 	@Test
+	void stateSurvivesIfItsNodeReturnsFromAPauseDuringAnOutageOfTheList() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 2);
+		assertThat(SimulationRun.of(plan.course(1799121786), plan).failure()).isNull();
+	}
+
+	@Test
 	void memberStopsInAPartitionIfTheReplyToAnAdmissionWasLost() {
 		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 2);
 		assertThat(SimulationRun.of(plan.course(1799069153), plan).failure()).isNull();

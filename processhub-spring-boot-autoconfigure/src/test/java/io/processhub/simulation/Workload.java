@@ -543,6 +543,11 @@ final class Workload {
 				&& this.cluster.quorum().namesOnlyAwaitableNodes(unavailable)) {
 			return true;
 		}
+		if (failure instanceof ProcessUnavailableException
+				&& String.valueOf(failure.getMessage()).contains("not in the member list yet")
+				&& this.cluster.memberList().hasBlockedReadmissionSince(since)) {
+			return true;
+		}
 		if (failure instanceof ProcessUnavailableException) {
 			// Another message may have crashed the process before its state was saved
 			return planted || plan.maxRestarts() == 0 || this.cluster.dividedSince(since)

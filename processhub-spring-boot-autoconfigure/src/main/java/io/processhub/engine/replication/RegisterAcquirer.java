@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -180,8 +181,9 @@ final class RegisterAcquirer {
 	}
 
 	private RegisterException unreachable(List<HubNode> missing) {
+		Set<String> present = this.nodes.cluster().members().keySet();
 		return new RegisterException(RegisterException.Reason.UNREACHABLE,
-				UnreachableStates.describe(missing, this.nodes.memberList().listed()));
+				UnreachableStates.describe(missing, present, this.nodes.memberList().listed()));
 	}
 
 	/**

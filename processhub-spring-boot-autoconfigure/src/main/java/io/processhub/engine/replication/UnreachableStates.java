@@ -50,18 +50,27 @@ public final class UnreachableStates {
 			// term is ahead of the register's term, which is the trace that a failed
 			// acquisition leaves on all nodes
 			boolean running = present.containsAll(holders) && register.promised() == register.term();
-			return running ? null : describe(missing, this.roster.listed());
+			return running ? null : describe(missing, present, this.roster.listed());
 		}
 		List<HubNode> missingHolders = missing.stream().filter((node) -> holders.contains(node.id())).toList();
 		boolean reachable = holders.stream().anyMatch(present::contains);
-		return (reachable || missingHolders.isEmpty()) ? null : describe(missingHolders, this.roster.listed());
+		return (reachable || missingHolders.isEmpty()) ? null : describe(missingHolders, present, this.roster.listed());
 	}
 
-	static String describe(List<HubNode> missing, ListedMembers listed) {
+	static String describe(List<HubNode> missing, Set<String> present, ListedMembers listed) {
+		List<HubNode> returned = listed.awaited().stream().filter((node) -> present.contains(node.id())).toList();
+		if (!returned.isEmpty()) {
+			return ("its newest state is on nodes that have returned, but are not in the member list yet: %s. "
+					+ "Check that the nodes can reach the database")
+				.formatted(names(returned));
+		}
 		return ("its newest state may be on nodes that cannot be reached: %s. %s these nodes. If "
 				+ "they are gone permanently, reset the quorum")
-			.formatted(missing.stream().map(HubNode::name).distinct().collect(Collectors.joining(", ")),
-					listed.isInEffect() ? "Reconnect" : "Reconnect or restart");
+			.formatted(names(missing), listed.isInEffect() ? "Reconnect" : "Reconnect or restart");
+	}
+
+	private static String names(List<HubNode> nodes) {
+		return nodes.stream().map(HubNode::name).distinct().collect(Collectors.joining(", "));
 	}
 
 }

@@ -92,6 +92,23 @@ class MemberListReplicationTests extends AbstractMemberListTests {
 	}
 
 	@Test
+	void processWaitsForTheDatabaseIfAFrozenWinnerReturnsDuringAnOutage() {
+		excludeSecondNode();
+		this.a.pause(20_000);
+		this.cluster.advance(15_000);
+		assertThat(this.cluster.members()).containsExactly(this.b);
+		this.cluster.repairNetwork();
+		disconnectDatabase();
+		this.cluster.advance(6000);
+		this.cluster.connect(this.a, this.b);
+		this.cluster.advance(2000);
+		assertThat(failureOf(this.b.activate())).hasMessageContaining("not in the member list yet: a")
+			.hasMessageNotContaining("reset");
+		heal(this.a, this.b);
+		assertThat(startOn(this.b).state).isEqualTo("old new");
+	}
+
+	@Test
 	void excludedNodeContinuesWithoutTheWinnerOnlyAfterAReset(CapturedOutput output) {
 		excludeSecondNode();
 		this.c = restart(this.a);
