@@ -310,6 +310,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 	void heardLate(SimulatedMember sender) {
 		if (sees(sender)) {
 			this.heard.put(sender, this.world.millis());
+			this.cluster.memberList().heardLate(this, sender);
 		}
 	}
 

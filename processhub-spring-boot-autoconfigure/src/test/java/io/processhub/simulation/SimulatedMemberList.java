@@ -227,6 +227,17 @@ class SimulatedMemberList extends MemberListRow {
 	}
 
 	/**
+	 * Restart the detection time, because a message that a partition has held up has
+	 * arrived.
+	 */
+	void heardLate(SimulatedMember member, SimulatedMember sender) {
+		Map<SimulatedMember, Long> since = this.missing.get(member);
+		if (since != null) {
+			since.replace(sender, this.world.millis());
+		}
+	}
+
+	/**
 	 * Return whether a member should have stopped working (I6). A member without the
 	 * database cannot know that its list has expired, which is a documented limit.
 	 */

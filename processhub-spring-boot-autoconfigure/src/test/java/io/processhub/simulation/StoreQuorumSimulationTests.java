@@ -91,6 +91,12 @@ class StoreQuorumSimulationTests {
 	}
 
 	@Test
+	void memberStopsInTimeIfHeldMessagesOfAPausedMemberArrive() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.STORE, 2);
+		assertThat(SimulationRun.of(plan.course(1799123418), plan).failure()).isNull();
+	}
+
+	@Test
 	void memberStopsInAPartitionIfTheReplyToAnAdmissionWasLost() {
 		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 2);
 		assertThat(SimulationRun.of(plan.course(1799069153), plan).failure()).isNull();
