@@ -12,6 +12,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The stored member list of one hub, in memory and in virtual time.
  */
@@ -61,18 +63,15 @@ public class MemberListRow {
 	}
 
 	public List<String> memberIds() {
-		return ids("member ");
+		return ids(this.members, "member ");
 	}
 
 	public List<String> inSyncIds() {
-		return ids("in-sync ");
+		return ids(this.members, "in-sync ");
 	}
 
-	private List<String> ids(String prefix) {
-		return this.members.lines()
-			.filter((line) -> line.startsWith(prefix))
-			.map((line) -> line.split(" ")[1])
-			.toList();
+	private static List<String> ids(String members, String prefix) {
+		return members.lines().filter((line) -> line.startsWith(prefix)).map((line) -> line.split(" ")[1]).toList();
 	}
 
 	/**
@@ -83,27 +82,27 @@ public class MemberListRow {
 
 			@Override
 			public CompletionStage<Entry> read(String hub) {
-				return send(false, MemberListRow.this::read);
+				return send(null, MemberListRow.this::read);
 			}
 
 			@Override
 			public CompletionStage<Boolean> heartbeat(String hub, long version) {
-				return write(false, () -> MemberListRow.this.heartbeat(version));
+				return write(null, () -> MemberListRow.this.heartbeat(version));
 			}
 
 			@Override
 			public CompletionStage<Boolean> replace(String hub, long expected, long version, String members) {
-				return write(true, () -> MemberListRow.this.replace(expected, version, members));
+				return write(members, () -> MemberListRow.this.replace(expected, version, members));
 			}
 
-			private CompletionStage<Boolean> write(boolean replacing, Supplier<Boolean> statement) {
+			private CompletionStage<Boolean> write(@Nullable String replacement, Supplier<Boolean> statement) {
 				return MemberListRow.this.readOnly
 						? CompletableFuture.failedStage(new IllegalStateException("The database is read-only"))
-						: send(replacing, statement);
+						: send(replacement, statement);
 			}
 
-			private <T> CompletionStage<T> send(boolean replacing, Supplier<T> statement) {
-				Request<T> request = new Request<>(replacing, statement, new CompletableFuture<>());
+			private <T> CompletionStage<T> send(@Nullable String replacement, Supplier<T> statement) {
+				Request<T> request = new Request<>(replacement, statement, new CompletableFuture<>());
 				connection.send(request);
 				return request.reply();
 			}
@@ -125,8 +124,17 @@ public class MemberListRow {
 	 * A request on its way to the database.
 	 *
 	 * @param <T> the type of the result
+	 * @param replacement the list that the request writes, if any
 	 */
-	public record Request<T>(boolean replacing, Supplier<T> statement, CompletableFuture<T> reply) {
+	public record Request<T>(@Nullable String replacement, Supplier<T> statement, CompletableFuture<T> reply) {
+
+		public boolean replacing() {
+			return this.replacement != null;
+		}
+
+		public List<String> proposedMemberIds() {
+			return (this.replacement != null) ? ids(this.replacement, "member ") : List.of();
+		}
 
 		/**
 		 * Execute the statement.

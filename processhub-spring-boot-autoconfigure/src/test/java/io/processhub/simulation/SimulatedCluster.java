@@ -514,6 +514,7 @@ final class SimulatedCluster {
 			if (member.isAlive()) {
 				this.lastTrouble = this.world.millis();
 				note(member.name() + " goes on");
+				this.memberList.resumed(member, time);
 				member.resume();
 				if (removed[0]) {
 					this.world.at(this.random.between(1000, 1_000_000), () -> becomeAware(List.of(member)));

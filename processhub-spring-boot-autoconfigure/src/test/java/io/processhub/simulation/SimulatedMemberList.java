@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.cluster.MemberListRow;
 import io.processhub.cluster.MemberListStore;
 import io.processhub.annotation.Durability;
@@ -75,6 +77,14 @@ class SimulatedMemberList extends MemberListRow {
 	 */
 	private final Map<SimulatedMember, List<String>> reportedMembers = new HashMap<>();
 
+	/**
+	 * The nodes that each node has tried to admit since it last read a new version of the
+	 * list. The node cannot know whether its write has taken effect.
+	 */
+	private final Map<SimulatedMember, Set<String>> unconfirmedAdmissions = new HashMap<>();
+
+	private final Map<SimulatedMember, Long> reportedVersion = new HashMap<>();
+
 	private long lastOutage = Long.MIN_VALUE;
 
 	private long lastExpiry = Long.MIN_VALUE;
@@ -97,6 +107,8 @@ class SimulatedMemberList extends MemberListRow {
 	}
 
 	private void serve(SimulatedMember member, Request<?> request) {
+		Set<String> admissions = this.unconfirmedAdmissions.computeIfAbsent(member, (key) -> new HashSet<>());
+		request.proposedMemberIds().stream().filter((id) -> !memberIds().contains(id)).forEach(admissions::add);
 		if (this.disconnected.test(member)) {
 			member.later(this.random.nanosBetween(300, 5_000_000), request::fail);
 		}
@@ -110,7 +122,12 @@ class SimulatedMemberList extends MemberListRow {
 			this.lastReply.put(member, this.world.millis());
 			Runnable reply = request.execute();
 			List<String> members = memberIds();
+			long version = super.read().version();
 			member.later(latency(), () -> {
+				if (version > this.reportedVersion.getOrDefault(member, 0L)) {
+					this.reportedVersion.put(member, version);
+					admissions.clear();
+				}
 				this.reportedMembers.put(member, members);
 				reply.run();
 			});
@@ -143,6 +160,16 @@ class SimulatedMemberList extends MemberListRow {
 	}
 
 	/**
+	 * Deduct a pause from the detection time, unless other nodes have removed the member
+	 * from the list meanwhile. A member cannot detect a partition while it is paused.
+	 */
+	void resumed(SimulatedMember member, Duration pause) {
+		if (find(memberIds()).anyMatch(member::equals)) {
+			updateMissing(member).replaceAll((other, since) -> Math.min(since + pause.toMillis(), this.world.millis()));
+		}
+	}
+
+	/**
 	 * Make the database unavailable to exactly the given members.
 	 */
 	void disconnect(List<SimulatedMember> members) {
@@ -159,15 +186,23 @@ class SimulatedMemberList extends MemberListRow {
 			if (this.world.millis() + length.toMillis() < end && !members.isEmpty()) {
 				SimulatedMember only = this.random.chance(0.5) ? members.get(this.random.nextInt(members.size()))
 						: null;
-				this.cluster.note("the member list is unavailable to %s for %d ms"
-					.formatted((only != null) ? only.name() : "all", length.toMillis()));
-				this.disconnected = (member) -> only == null || member == only;
-				this.lastOutage = this.world.millis() + length.toMillis();
-				this.world.at(length, () -> {
-					this.disconnected = (member) -> false;
-					failUntil(end);
-				});
+				fail(only, length, () -> failUntil(end));
 			}
+		});
+	}
+
+	/**
+	 * Make the database unavailable for some time.
+	 * @param only the only member that is affected, or {@code null} for all members
+	 */
+	void fail(@Nullable SimulatedMember only, Duration length, Runnable afterwards) {
+		this.cluster.note("the member list is unavailable to %s for %d ms"
+			.formatted((only != null) ? only.name() : "all", length.toMillis()));
+		this.disconnected = (member) -> only == null || member == only;
+		this.lastOutage = this.world.millis() + length.toMillis();
+		this.world.at(length, () -> {
+			this.disconnected = (member) -> false;
+			afterwards.run();
 		});
 	}
 
@@ -284,7 +319,7 @@ class SimulatedMemberList extends MemberListRow {
 	 * an outage has kept the nodes from confirming the list.
 	 */
 	boolean isUnconfirmed() {
-		return isUnavailable() && (isSuccessorUnknown() || isOnlyMemberUnconfirmed());
+		return isUnavailable() && (isSuccessorUnknown() || isOnlyMemberUnconfirmed() || isAdmissionUnknown());
 	}
 
 	/**
@@ -318,6 +353,17 @@ class SimulatedMemberList extends MemberListRow {
 		return this.reportedMembers.entrySet()
 			.stream()
 			.noneMatch((reported) -> reported.getKey().isAlive() && countGone(reported.getValue()) == 0);
+	}
+
+	/**
+	 * Return whether a listed member has tried to admit a node that has since gone, and
+	 * has not learned the outcome. That node could be a member on another side.
+	 */
+	private boolean isAdmissionUnknown() {
+		return find(memberIds()).filter(SimulatedMember::isAlive)
+			.flatMap((member) -> this.unconfirmedAdmissions.getOrDefault(member, Set.of()).stream())
+			.map(this.nodes::get)
+			.anyMatch((candidate) -> !candidate.isAlive());
 	}
 
 	/**

@@ -97,6 +97,18 @@ class StoreQuorumSimulationTests {
 	}
 
 	@Test
+	void listedMemberStopsInTimeIfItIsPausedDuringAPartition() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.STORE, 3);
+		assertThat(SimulationRun.of(plan.course(1799136322), plan).failure()).isNull();
+	}
+
+	@Test
+	void quorumReturnsWithTheDatabaseIfANodeCrashesDuringItsUnconfirmedAdmission() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 2);
+		assertThat(SimulationRun.of(plan.course(1799136610), plan).failure()).isNull();
+	}
+
+	@Test
 	void memberStopsInAPartitionIfTheReplyToAnAdmissionWasLost() {
 		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 2);
 		assertThat(SimulationRun.of(plan.course(1799069153), plan).failure()).isNull();
