@@ -6,6 +6,7 @@
 package io.processhub.simulation;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -238,7 +239,7 @@ class SimulatedMemberList extends MemberListRow {
 		}
 	}
 
-	private Stream<SimulatedMember> find(List<String> ids) {
+	private Stream<SimulatedMember> find(Collection<String> ids) {
 		return ids.stream().map(this.nodes::get);
 	}
 
@@ -361,9 +362,7 @@ class SimulatedMemberList extends MemberListRow {
 	 */
 	private boolean isAdmissionUnknown() {
 		return find(memberIds()).filter(SimulatedMember::isAlive)
-			.flatMap((member) -> this.unconfirmedAdmissions.getOrDefault(member, Set.of()).stream())
-			.map(this.nodes::get)
-			.anyMatch((candidate) -> !candidate.isAlive());
+			.anyMatch((member) -> countGone(this.unconfirmedAdmissions.getOrDefault(member, Set.of())) > 0);
 	}
 
 	/**
@@ -387,7 +386,7 @@ class SimulatedMemberList extends MemberListRow {
 				(member) -> this.lastReply.getOrDefault(member, 0L) < this.endOfLongPause.getOrDefault(member, 0L));
 	}
 
-	private long countGone(List<String> ids) {
+	private long countGone(Collection<String> ids) {
 		return find(ids).filter((member) -> !member.isAlive()).count();
 	}
 
