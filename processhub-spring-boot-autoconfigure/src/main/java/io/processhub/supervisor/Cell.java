@@ -206,8 +206,7 @@ final class Cell extends StoppableCell {
 		}
 		return switch (phase()) {
 			case STARTING -> Work.START;
-			case WAITING -> (suspendBatch() != null && !isRestoreFailing() && !persistence().hasUnsavedRetry())
-					? Work.SUSPEND : Work.NONE;
+			case WAITING -> (suspendBatch() != null && !isRestoreFailing()) ? Work.SUSPEND : Work.NONE;
 			case UP -> (running != null) ? nextWork(running) : Work.NONE;
 			default -> Work.NONE;
 		};
@@ -223,7 +222,7 @@ final class Cell extends StoppableCell {
 			return Work.NONE;
 		}
 		if (running.crash() != null) {
-			return Work.CRASH;
+			return persistence.hasUnsavedRetry() ? Work.SAVE_RETRY : Work.CRASH;
 		}
 		if (persistence.isFlushDue() && !running.isRunnable()) {
 			return Work.SAVE;
@@ -303,8 +302,11 @@ final class Cell extends StoppableCell {
 	}
 
 	private boolean isUnsaved(@Nullable Instance running) {
-		return running != null && phase() == Phase.UP && running.crash() == null && !running.isRunnable()
-				&& (persistence().isFlushing() || persistence().hasUnflushedChanges());
+		if (running == null || phase() != Phase.UP || running.isRunnable()) {
+			return false;
+		}
+		return (running.crash() != null) ? persistence().hasUnsavedRetry() || persistence().isWriting()
+				: persistence().isFlushing() || persistence().hasUnflushedChanges();
 	}
 
 	// Delivery of messages to the mailbox

@@ -485,6 +485,7 @@ final class Turn implements GroupedTask {
 				case ASK_MAY_MOVE -> cell.replyToMoveQuery();
 				case SNAPSHOT -> SnapshotBatch.copy(cell);
 				case SAVE -> cell.persistence().flush(cell.requiredInstance());
+				case SAVE_RETRY -> cell.persistence().saveRetry();
 				case CRASH -> new RestartHandler(cell, cell.requiredInstance()).handleCrash();
 				case END -> new RestartHandler(cell, cell.requiredInstance()).handleEnd();
 				case SUSPEND -> new InstanceDeactivation(cell).suspend();
@@ -670,7 +671,8 @@ final class Turn implements GroupedTask {
 	 */
 	enum Work {
 
-		NONE, START, NOTIFY_ROLE, SAVE_REMINDERS, ASK_MAY_MOVE, SNAPSHOT, SAVE, HANDLE, CRASH, END, SUSPEND, STOP,
+		NONE, START, NOTIFY_ROLE, SAVE_REMINDERS, ASK_MAY_MOVE, SNAPSHOT, SAVE, SAVE_RETRY, HANDLE, CRASH, END, SUSPEND,
+		STOP,
 
 		/**
 		 * The cell has terminated, and the thread with the turn must not touch it.

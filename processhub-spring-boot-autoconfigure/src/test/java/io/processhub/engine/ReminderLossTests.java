@@ -39,6 +39,7 @@ import io.processhub.strategy.partition.StaticQuorum;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.time.Backoff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -119,6 +120,29 @@ class ReminderLossTests {
 		assertThat(countLater(first, id)).isEqualTo(1L);
 		assertThat(move).isCompleted();
 		assertThat(first.hub.lookup(id).orElseThrow().node()).isEqualTo(target.hub.localNode());
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "CLUSTER", "STORE" })
+	void retryAfterACheckpointSurvivesAShutdownWhileEveryRestartFails(Durability durability) {
+		Member first = joinWithFailingRestarts(durability);
+		Member second = this.cluster.join("m2");
+		String id = failReminderAfterCheckpoint(first, second);
+		CompletableFuture<?> stop = second.engine.stop(Duration.ofMinutes(5)).toCompletableFuture();
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(stop).isCompleted();
+		this.cluster.kill(second);
+		assertThat(countLater(first, id)).isEqualTo(1L);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "CLUSTER", "STORE" })
+	void retryAfterACheckpointSurvivesAFailoverWhileEveryRestartFails(Durability durability) {
+		Member first = joinWithFailingRestarts(durability);
+		Member second = this.cluster.join("m2");
+		String id = failReminderAfterCheckpoint(first, second);
+		this.cluster.kill(second);
+		assertThat(countLater(first, id)).isEqualTo(1L);
 	}
 
 	@Test
@@ -263,6 +287,35 @@ class ReminderLossTests {
 		assertThat(done).isNotDone();
 		this.busy.complete(message);
 		this.cluster.await(done);
+	}
+
+	/**
+	 * Start the first member of a cluster whose other members can start a process only
+	 * until {@link #busy} has completed.
+	 */
+	private Member joinWithFailingRestarts(Durability durability) {
+		this.cluster.durability = durability;
+		this.cluster.backoff = new Backoff(MOMENT, 1, MOMENT, 0);
+		this.cluster.instances = (member) -> () -> new Counter(this.cluster) {
+
+			@Override
+			public void started(ProcessContext context) {
+				Assert.state(!ReminderLossTests.this.busy.isDone() || member.name.equals("m1"), "Told not to restart");
+				super.started(context);
+			}
+
+		};
+		useType(UnaryOperator.identity(), hangOnFirstAdd(true));
+		return this.cluster.join("m1");
+	}
+
+	private String failReminderAfterCheckpoint(Member caller, Member host) {
+		String id = this.cluster.startOn(host);
+		call(caller, id, Map.of("once", SOON));
+		this.cluster.advance(SOON.plus(MOMENT));
+		this.busy.completeExceptionally(new IllegalStateException("Interrupted"));
+		this.cluster.advance(MOMENT.multipliedBy(3));
+		return id;
 	}
 
 	private MessageHandlers hangOnFirstAdd(boolean checkpoint) {

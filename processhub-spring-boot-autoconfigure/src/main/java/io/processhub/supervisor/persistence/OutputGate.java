@@ -104,10 +104,10 @@ final class OutputGate {
 	private boolean persistedByCheckpoint;
 
 	/**
-	 * Whether the instance has started with a {@linkplain #hasUnsavedRetry() retry} that
-	 * no snapshot has persisted yet.
+	 * Whether the crashed instance has begun to write its {@linkplain #hasUnsavedRetry()
+	 * retry}. A write that is refused is not repeated.
 	 */
-	private boolean retryInherited;
+	private boolean retryWritten;
 
 	private final PersistedReminders persistedReminders = new PersistedReminders();
 
@@ -181,7 +181,7 @@ final class OutputGate {
 		this.calls = snapshot.deduplicationTable();
 		this.persisted = snapshot.state();
 		this.persistedKnown = stored || (this.persistedKnown && this.restarting);
-		this.retryInherited = this.restarting && hasUnsavedRetry();
+		this.retryWritten = false;
 		this.persistedByCheckpoint = false;
 		this.restarting = false;
 		// A state that was just handed over by another node is not persisted anywhere
@@ -576,7 +576,6 @@ final class OutputGate {
 			this.unpersistedCalls.onPersisted(sequence);
 			this.persistedByCheckpoint = sequence != this.flushingSequence;
 			this.persistedKnown = true;
-			this.retryInherited = false;
 		}
 	}
 
@@ -604,7 +603,19 @@ final class OutputGate {
 	 * exists only in memory.
 	 */
 	boolean hasUnsavedRetry() {
-		return this.retryInherited || (this.persistedByCheckpoint && this.persistedReminders.hasOverrides());
+		return !this.retryWritten && this.persistedByCheckpoint && this.persistedReminders.hasOverrides();
+	}
+
+	/**
+	 * Begin the explicit write of the {@linkplain #hasUnsavedRetry() retry} for a crashed
+	 * instance. The write has the {@linkplain #lastSequence() last sequence number}.
+	 * @return the snapshot to write, which is the one that the next instance starts from
+	 */
+	Snapshot beginRetryWrite() {
+		this.retryWritten = true;
+		this.unpersistedCalls.undo(this.calls);
+		beginExplicitWrite(nextSequence());
+		return Snapshot.of(this.persisted, this.calls, this.persistedReminders.get());
 	}
 
 }

@@ -168,6 +168,14 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
+	 * Write the last persisted state with the retry of a failed reminder, because the
+	 * next instance may never start on this node. Called after a crash, when
+	 * {@link #hasUnsavedRetry()} returns {@code true}.
+	 */
+	public void saveRetry() {
+	}
+
+	/**
 	 * Write the reminders. Called when {@link #hasUnsavedReminders()} returns
 	 * {@code true}.
 	 */
@@ -379,8 +387,8 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
-	 * Return whether a crashed process must restart before it is suspended, because only
-	 * its next instance on this node can save the retry of a failed reminder.
+	 * Return whether a checkpoint has persisted the delivery of a failed reminder, whose
+	 * retry exists only in memory.
 	 */
 	public boolean hasUnsavedRetry() {
 		return false;

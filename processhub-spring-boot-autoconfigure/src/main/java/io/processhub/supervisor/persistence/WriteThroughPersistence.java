@@ -552,9 +552,23 @@ final class WriteThroughPersistence extends DurablePersistence {
 
 	@Override
 	public boolean hasUnsavedRetry() {
-		// A checkpoint has removed the reminder from the row, and another node would read
-		// that row instead of a handover
-		return this.stored && this.gate.hasUnsavedRetry();
+		return this.gate.hasUnsavedRetry() && isAvailable();
+	}
+
+	@Override
+	public void saveRetry() {
+		Snapshot snapshot;
+		long sequence;
+		synchronized (this.cell) {
+			snapshot = this.gate.beginRetryWrite();
+			sequence = this.gate.lastSequence();
+		}
+		write(snapshot).whenComplete((done, failure) -> this.cell.update(() -> {
+			if (failure == null) {
+				this.gate.persisted(sequence, snapshot.state(), snapshot.reminders());
+			}
+			this.gate.endExplicitWrite();
+		}));
 	}
 
 	// Callbacks for an instance that crashes, stops or moves

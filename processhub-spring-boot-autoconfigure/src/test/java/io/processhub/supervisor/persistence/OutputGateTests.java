@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.annotation.Durability;
+import io.processhub.state.CallDeduplicationTable.RecordedReply;
 import io.processhub.state.Reminder;
 import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
@@ -35,14 +36,14 @@ class OutputGateTests {
 	}
 
 	@Test
-	void retryAfterACheckpointStaysUnsavedAcrossRestartsUntilItIsFlushed() {
+	void writeOfARetryOmitsUnpersistedCallsAndIsNotRepeated() {
 		OutputGate gate = gateWithUnsavedRetry();
-		gate.begin(gate.restart(), true);
-		Snapshot snapshot = gate.restart();
-		gate.begin(snapshot, true);
-		assertThat(gate.beginFlush(null, snapshot.reminders())).isTrue();
-		assertThat(gate.hasUnsavedRetry()).isTrue();
-		gate.acknowledge(null);
+		gate.recordCall(7, RecordedReply.notKept());
+		Snapshot snapshot = gate.beginRetryWrite();
+		assertThat(snapshot.reminders().byName()).containsOnlyKeys("retry");
+		assertThat(snapshot.deduplicationTable().find(7, false)).isNull();
+		assertThat(gate.isWriting()).isTrue();
+		gate.endExplicitWrite();
 		assertThat(gate.hasUnsavedRetry()).isFalse();
 	}
 
