@@ -42,7 +42,24 @@ public final class CommitVerifier implements TransactionExecutionListener {
 	public static final TransactionExecutionListener FIRST = new TransactionExecutionListener() {
 
 		@Override
+		public void beforeRollback(TransactionExecution transaction) {
+			if (JDBC_PRESENT && transaction instanceof DefaultTransactionStatus status) {
+				ConnectionSynchronizations.beforeRollback(status);
+			}
+		}
+
+		@Override
+		public void afterRollback(TransactionExecution transaction, @Nullable Throwable rollbackFailure) {
+			if (JDBC_PRESENT && transaction instanceof DefaultTransactionStatus status) {
+				ConnectionSynchronizations.afterRollback(status);
+			}
+		}
+
+		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
+			if (JDBC_PRESENT && transaction instanceof DefaultTransactionStatus status) {
+				ConnectionSynchronizations.afterBegin(status);
+			}
 			if (beginFailure == null && transaction instanceof DefaultTransactionStatus status
 					&& status.isNewSynchronization() && !status.isReadOnly()) {
 				TransactionSynchronizationManager.registerSynchronization(new Checks(status));

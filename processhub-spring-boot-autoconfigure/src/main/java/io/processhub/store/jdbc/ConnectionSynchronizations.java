@@ -7,6 +7,7 @@ package io.processhub.store.jdbc;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * transaction on another resource suspends the synchronizations of the outer transaction,
  * but leaves its connection bound. Statements on that connection still belong to the
  * outer transaction, whereas Spring would report the outcome of the inner one.
+ * <p>
+ * Spring also reports every savepoint to the innermost transaction. This class redirects
+ * the savepoint of a {@code NESTED} transaction that is on a suspended connection.
  */
 final class ConnectionSynchronizations implements TransactionSynchronization {
 
@@ -34,6 +38,12 @@ final class ConnectionSynchronizations implements TransactionSynchronization {
 	 * over, and sets that mark until it ends.
 	 */
 	private final boolean marked;
+
+	/**
+	 * Whether Spring is rolling back to a savepoint on the connection, while the
+	 * transaction is suspended.
+	 */
+	private boolean rollingBack;
 
 	private ConnectionSynchronizations(ConnectionHolder holder) {
 		this.key = new Key(holder);
@@ -70,15 +80,53 @@ final class ConnectionSynchronizations implements TransactionSynchronization {
 		ConnectionSynchronizations suspended = findSuspended(holder);
 		if (suspended != null) {
 			suspended.pending.add(synchronization);
-			TransactionSynchronizationManager.registerSynchronization(new SavepointForwarder(synchronization));
 		}
 		else {
 			TransactionSynchronizationManager.registerSynchronization(synchronization);
 		}
 	}
 
+	static void afterBegin(DefaultTransactionStatus status) {
+		ifNestedInSuspended(status,
+				(suspended) -> suspended.pending.forEach((synchronization) -> synchronization.savepoint(status)));
+	}
+
+	static void beforeRollback(DefaultTransactionStatus status) {
+		ifNestedInSuspended(status, (suspended) -> {
+			suspended.pending.forEach((synchronization) -> synchronization.savepointRollback(status));
+			suspended.rollingBack = true;
+		});
+	}
+
+	static void afterRollback(DefaultTransactionStatus status) {
+		ifNestedInSuspended(status, (suspended) -> suspended.rollingBack = false);
+	}
+
+	private static void ifNestedInSuspended(DefaultTransactionStatus status,
+			Consumer<ConnectionSynchronizations> action) {
+		if (status.isNested() && status.getTransaction() instanceof JdbcTransactionObjectSupport transaction
+				&& transaction.hasConnectionHolder()) {
+			ConnectionSynchronizations suspended = findSuspended(transaction.getConnectionHolder());
+			if (suspended != null) {
+				action.accept(suspended);
+			}
+		}
+	}
+
+	/**
+	 * Return whether the rollback to a savepoint that Spring is reporting to the current
+	 * transaction is on the connection of a suspended one.
+	 */
+	static boolean isOuterSavepoint() {
+		return TransactionSynchronizationManager.getResourceMap()
+			.values()
+			.stream()
+			.anyMatch((resource) -> resource instanceof ConnectionSynchronizations suspended && suspended.rollingBack);
+	}
+
 	@Override
 	public void suspend() {
+		this.rollingBack = false;
 		TransactionSynchronizationManager.bindResource(this.key, this);
 	}
 
@@ -96,24 +144,6 @@ final class ConnectionSynchronizations implements TransactionSynchronization {
 	}
 
 	private record Key(ConnectionHolder holder) {
-	}
-
-	/**
-	 * Passes savepoints on to a pending synchronization. Spring reports a savepoint to
-	 * the inner transaction even if the savepoint is on the connection of the outer one.
-	 */
-	private record SavepointForwarder(TransactionSynchronization target) implements TransactionSynchronization {
-
-		@Override
-		public void savepoint(Object savepoint) {
-			this.target.savepoint(savepoint);
-		}
-
-		@Override
-		public void savepointRollback(Object savepoint) {
-			this.target.savepointRollback(savepoint);
-		}
-
 	}
 
 }

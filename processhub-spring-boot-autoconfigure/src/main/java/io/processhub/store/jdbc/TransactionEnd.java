@@ -120,7 +120,7 @@ public final class TransactionEnd implements TransactionSynchronization {
 
 	@Override
 	public void savepointRollback(Object savepoint) {
-		if (!this.later.contains(savepoint)) {
+		if (!this.later.contains(savepoint) && !ConnectionSynchronizations.isOuterSavepoint()) {
 			this.undone.complete(true);
 		}
 	}

@@ -211,9 +211,11 @@ final class TransactionWatch implements TransactionSynchronization {
 
 	@Override
 	public void savepointRollback(Object savepoint) {
-		this.probe.savepointRollback(savepoint);
-		// The rollback may have released the locks
-		this.savedRows.clear();
+		if (!ConnectionSynchronizations.isOuterSavepoint()) {
+			this.probe.savepointRollback(savepoint);
+			// The rollback may have released the locks
+			this.savedRows.clear();
+		}
 	}
 
 	@Override

@@ -57,6 +57,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -230,6 +231,60 @@ class JdbcStoreTransactionTests {
 		}
 
 		@Test
+		void rollbackToASavepointUndoesASaveInATransactionOfAnotherDatabaseThatHasEnded() {
+			assumeSavepoints();
+			inTransaction(() -> inOtherDatabase(() -> nested().executeWithoutResult((savepoint) -> {
+				inOtherDatabase(this::save);
+				savepoint.setRollbackOnly();
+			})));
+			assertRolledBack();
+		}
+
+		@Test
+		void rollbackToALaterSavepointWithinATransactionOfAnotherDatabaseKeepsASave() {
+			assumeSavepoints();
+			inTransaction(() -> inOtherDatabase(() -> {
+				save();
+				nested().executeWithoutResult(TransactionStatus::setRollbackOnly);
+			}));
+			assertSaved();
+		}
+
+		@Test
+		void rollbackToASavepointWithinATransactionOfAnotherDatabaseKeepsAnEarlierSave() {
+			assumeSavepoints();
+			inTransaction(() -> {
+				save();
+				inOtherDatabase(() -> nested().executeWithoutResult((savepoint) -> {
+					save();
+					savepoint.setRollbackOnly();
+				}));
+			});
+			assertThat(states()).isOne();
+			assertThat(this.outcomes).map(CompletableFuture::join).containsExactly(true, false);
+		}
+
+		@Test
+		void rollbackToASavepointOfAnInnerTransactionOfAnotherDatabaseKeepsASave() {
+			inTransaction(() -> otherDatabase().executeWithoutResult((status) -> {
+				Object savepoint = status.createSavepoint();
+				save();
+				status.rollbackToSavepoint(savepoint);
+			}));
+			assertSaved();
+		}
+
+		@Test
+		void rollbackToASavepointOfAnOuterTransactionOfAnotherDatabaseKeepsASave() {
+			TransactionTemplate other = otherDatabase();
+			other.executeWithoutResult((outer) -> inTransaction(() -> other.executeWithoutResult((savepoint) -> {
+				save();
+				savepoint.setRollbackOnly();
+			})));
+			assertSaved();
+		}
+
+		@Test
 		void rollbackToASavepointWithinATransactionOfAnotherDatabaseUndoesASave() {
 			assumeSavepoints();
 			inTransaction(() -> inOtherDatabase(() -> nested().executeWithoutResult((savepoint) -> {
@@ -260,6 +315,24 @@ class JdbcStoreTransactionTests {
 		private static void inOtherDatabase(Runnable work) {
 			new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
 				.executeWithoutResult((status) -> work.run());
+		}
+
+		/**
+		 * Return a template with {@code NESTED} propagation, whose manager has the
+		 * listeners that a bean would have.
+		 */
+		private static TransactionTemplate otherDatabase() {
+			JdbcTransactionManager manager = new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+			manager.addListener(CommitVerifier.FIRST);
+			manager.addListener(new CommitVerifier(manager));
+			TransactionTemplate template = new TransactionTemplate(manager);
+			template.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+			return template;
+		}
+
+		private void assertSaved() {
+			assertThat(states()).isOne();
+			assertThat(this.outcomes).map(CompletableFuture::join).containsExactly(true);
 		}
 
 		@Test
