@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ import io.processhub.hook.HookHandler;
 import io.processhub.hook.HookKey;
 import io.processhub.hook.HookOperations;
 import io.processhub.hook.HookPayload;
+import io.processhub.supervisor.handler.PublisherReply;
 import io.processhub.supervisor.handler.ReactiveTypes;
 import io.processhub.supervisor.handler.ReactorReply;
 
@@ -165,6 +167,10 @@ public final class HookRegistrar implements SmartInitializingSingleton, Disposab
 			Object result = (method.getParameterCount() == 0) ? method.invoke(bean) : method.invoke(bean, payload);
 			if (result != null && ReactiveTypes.isReactive(result.getClass())) {
 				ReactorReply.await(result);
+				return null;
+			}
+			if (result instanceof Flow.Publisher<?> publisher) {
+				PublisherReply.await(publisher);
 				return null;
 			}
 			return result;

@@ -192,9 +192,9 @@ public final class HubTaskScanner {
 						|| ReactiveTypes.isReactive(method.getReturnType()),
 				"a task that returns a Flow needs the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
 		Assert.state(
-				ReactiveTypes.REACTOR_PRESENT || !(Flow.Publisher.class.isAssignableFrom(method.getReturnType())
-						|| Publishers.isStream(method.getReturnType())),
-				"a task that returns a publisher needs the dependency io.projectreactor:reactor-core");
+				ReactiveTypes.REACTOR_PRESENT || Flow.Publisher.class.isAssignableFrom(method.getReturnType())
+						|| !Publishers.isStream(method.getReturnType()),
+				"a task that returns this kind of publisher needs the dependency io.projectreactor:reactor-core");
 		String problem = ReactiveTypes.findSuspensionProblem(method, bean.userClass());
 		Assert.state(problem == null, () -> String.valueOf(problem));
 	}

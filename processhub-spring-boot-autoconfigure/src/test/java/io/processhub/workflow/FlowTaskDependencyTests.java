@@ -5,8 +5,6 @@
 
 package io.processhub.workflow;
 
-import java.util.concurrent.Flow.Publisher;
-
 import kotlinx.coroutines.flow.Flow;
 import kotlinx.coroutines.flow.FlowKt;
 import org.junit.jupiter.api.Tag;
@@ -24,8 +22,7 @@ import io.processhub.testing.MissingDependency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a task that returns a Kotlin {@link Flow} or a {@link Publisher} to which the
- * hub cannot subscribe.
+ * Tests for a task that returns a Kotlin {@link Flow} which the hub cannot collect.
  */
 @Tag("integration")
 class FlowTaskDependencyTests {
@@ -35,38 +32,16 @@ class FlowTaskDependencyTests {
 		MissingDependency.runWithout("kotlinx-coroutines-reactor", Application.class);
 	}
 
-	@Test
-	void startupFailsIfATaskReturnsAPublisherWithoutReactor() throws Exception {
-		MissingDependency.runWithout("reactor-", PublisherApplication.class);
-	}
-
-	private static void assertStartupFails(Class<?> application, String reason) {
-		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class,
-					ProcessHubAutoConfiguration.class, ProcessHubTestAutoConfiguration.class))
-			.withUserConfiguration(application)
-			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining(reason));
-	}
-
-	static class PublisherApplication implements Runnable {
-
-		@Override
-		public void run() {
-			assertStartupFails(PublisherApplication.class, "a task that returns a publisher needs the dependency");
-		}
-
-		@HubTask
-		Publisher<String> export(String name) {
-			return (subscriber) -> subscriber.onError(new IllegalStateException(name));
-		}
-
-	}
-
 	static class Application implements Runnable {
 
 		@Override
 		public void run() {
-			assertStartupFails(Application.class, "a task that returns a Flow needs the dependency");
+			new ApplicationContextRunner()
+				.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class,
+						ProcessHubAutoConfiguration.class, ProcessHubTestAutoConfiguration.class))
+				.withUserConfiguration(Application.class)
+				.run((context) -> assertThat(context).getFailure()
+					.hasStackTraceContaining("a task that returns a Flow needs the dependency"));
 		}
 
 		@HubTask

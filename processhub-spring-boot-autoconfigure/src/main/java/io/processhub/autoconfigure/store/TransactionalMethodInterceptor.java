@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 
 import org.aopalliance.intercept.MethodInterceptor;
@@ -26,6 +27,7 @@ import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 import io.processhub.supervisor.TransactionListener;
 import io.processhub.supervisor.TransactionOrigin;
+import io.processhub.supervisor.handler.PublisherReply;
 import io.processhub.supervisor.handler.ReactiveTypes;
 import io.processhub.supervisor.handler.ReactorReply;
 
@@ -129,10 +131,15 @@ final class TransactionalMethodInterceptor {
 				throw ex;
 			}
 			if (value != null && ReactiveTypes.isReactive(value.getClass())) {
-				boolean awaited = this.listeners.stream()
-					.anyMatch((listener) -> listener.isWorkOfHandler(this.origin, value));
-				return awaited ? ReactorReply.awaitAndReplay(value, this.invocation.getMethod().getReturnType(),
-						(result) -> publish(result, null), this.transaction::setRollbackOnly) : value;
+				return isWorkOfHandler(value)
+						? ReactorReply.awaitAndReplay(value, this.invocation.getMethod().getReturnType(),
+								(result) -> publish(result, null), this.transaction::setRollbackOnly)
+						: value;
+			}
+			if (value instanceof Flow.Publisher<?> publisher && isWorkOfHandler(value)) {
+				await(publisher);
+				// Do not return the publisher, because the hub would subscribe again
+				return null;
 			}
 			if (!(value instanceof CompletionStage<?> stage)) {
 				publish(value, null);
@@ -141,6 +148,21 @@ final class TransactionalMethodInterceptor {
 				publishIfDone(stage.toCompletableFuture());
 			}
 			return value;
+		}
+
+		private boolean isWorkOfHandler(Object value) {
+			return this.listeners.stream().anyMatch((listener) -> listener.isWorkOfHandler(this.origin, value));
+		}
+
+		private void await(Flow.Publisher<?> publisher) throws Exception {
+			try {
+				PublisherReply.await(publisher);
+			}
+			catch (Exception ex) {
+				this.transaction.setRollbackOnly();
+				throw ex;
+			}
+			publish(null, null);
 		}
 
 		private void publishIfDone(CompletableFuture<?> future) {

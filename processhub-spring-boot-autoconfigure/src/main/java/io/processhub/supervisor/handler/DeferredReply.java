@@ -6,6 +6,7 @@
 package io.processhub.supervisor.handler;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +39,10 @@ public interface DeferredReply {
 			return (DeferredReply) returned;
 		}
 		Class<?> type = returned.getClass();
-		return (ReactiveTypes.isSingle(type) || (!call && ReactiveTypes.isReactive(type))) ? ReactorReply.of(returned)
-				: null;
+		if (ReactiveTypes.isSingle(type) || (!call && ReactiveTypes.isReactive(type))) {
+			return ReactorReply.of(returned);
+		}
+		return (!call && returned instanceof Flow.Publisher<?> publisher) ? new PublisherReply(publisher) : null;
 	}
 
 }

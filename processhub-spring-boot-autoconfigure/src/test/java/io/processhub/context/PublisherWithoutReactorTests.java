@@ -1,0 +1,166 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.context;
+
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow.Publisher;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SubmissionPublisher;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+import io.processhub.ProcessHubOperations;
+import io.processhub.ProcessSpec;
+import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.HubTask;
+import io.processhub.annotation.OnMessage;
+import io.processhub.annotation.ProcessHubHook;
+import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
+import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.hook.HookKey;
+import io.processhub.hook.PostChildrenStart;
+import io.processhub.test.ProcessHubTestAutoConfiguration;
+import io.processhub.testing.MissingDependency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests for handlers, tasks and hooks that return a {@link Publisher} while Reactor is
+ * not on the class path.
+ */
+@Tag("integration")
+class PublisherWithoutReactorTests {
+
+	@Test
+	void hubSubscribesToThePublisherOfAHandlerTaskOrHook() throws Exception {
+		MissingDependency.runWithout("reactor-", Application.class);
+	}
+
+	@EnableTransactionManagement
+	static class Application implements Runnable {
+
+		private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+		private static final BlockingQueue<String> events = new LinkedBlockingQueue<>();
+
+		private static final SubmissionPublisher<String> unfinished = new SubmissionPublisher<>(Runnable::run, 1);
+
+		@Override
+		public void run() {
+			new ApplicationContextRunner()
+				.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class,
+						ProcessHubAutoConfiguration.class, ProcessHubTestAutoConfiguration.class))
+				.withPropertyValues("processhub-test.time=system")
+				.withUserConfiguration(Application.class, Exporter.class)
+				.run((context) -> exercise(context.getBean(ProcessHubOperations.class)));
+		}
+
+		private static void exercise(ProcessHubOperations hub) {
+			hub.start(ProcessSpec.of("exporter", "exporter")).toCompletionStage().toCompletableFuture().join();
+			expect("hook");
+			hub.submit(new Export(false)).join();
+			expect("task");
+			hub.send("exporter", new Export(false));
+			expect("handler", "committed");
+			hub.send("exporter", new Export(true));
+			expect("handler", "rolled back");
+
+			hub.send("exporter", 1);
+			CompletableFuture<Boolean> later = hub.call("exporter", "closed?", Boolean.class, TIMEOUT);
+			await().atMost(TIMEOUT).until(unfinished::hasSubscribers);
+			unfinished.submit("discarded");
+			assertThat(later).isNotDone();
+			unfinished.close();
+			assertThat(later).succeedsWithin(TIMEOUT).isEqualTo(true);
+			assertThat(events).isEmpty();
+		}
+
+		private static void expect(String... expected) {
+			await().atMost(TIMEOUT).untilAsserted(() -> assertThat(events).containsExactly(expected));
+			events.clear();
+		}
+
+		/**
+		 * Return a publisher that records an event for each subscription, and then ends.
+		 */
+		static Publisher<String> recording(String event, boolean fails) {
+			return (subscriber) -> {
+				events.add(event);
+				SubmissionPublisher<String> items = new SubmissionPublisher<>();
+				items.subscribe(subscriber);
+				items.submit(event);
+				if (fails) {
+					items.closeExceptionally(new IllegalStateException("Told to fail"));
+				}
+				items.close();
+			};
+		}
+
+		@Bean
+		JdbcTransactionManager transactionManager() {
+			return new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+		}
+
+		@HubTask
+		Publisher<String> export(Export export) {
+			return recording("task", export.fails());
+		}
+
+		@ProcessHubHook(HookKey.POST_CHILDREN_START)
+		@Nullable Publisher<String> started(PostChildrenStart event) {
+			return event.processIds().contains("exporter") ? recording("hook", false) : null;
+		}
+
+	}
+
+	@HubProcess("exporter")
+	static class Exporter {
+
+		@OnMessage
+		@Transactional
+		Publisher<String> on(Export export) {
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void afterCompletion(int status) {
+					Application.events.add((status == STATUS_COMMITTED) ? "committed" : "rolled back");
+				}
+
+			});
+			return Application.recording("handler", export.fails());
+		}
+
+		@OnMessage
+		Publisher<String> on(Integer message) {
+			return Application.unfinished;
+		}
+
+		@OnMessage
+		boolean on(String query) {
+			return Application.unfinished.isClosed();
+		}
+
+	}
+
+	record Export(boolean fails) {
+	}
+
+}
