@@ -170,6 +170,9 @@ final class ExplicitCheckpoint {
 	 */
 	void onUnknownOutcome(Throwable cause) {
 		commits().onUnknownOutcome();
+		synchronized (this.cell) {
+			this.gate.onUnknownOutcome();
+		}
 		this.instance.crash(new IllegalStateException(UNKNOWN_OUTCOME, cause));
 	}
 

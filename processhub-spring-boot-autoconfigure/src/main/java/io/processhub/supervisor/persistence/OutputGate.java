@@ -104,10 +104,11 @@ final class OutputGate {
 	private boolean persistedByCheckpoint;
 
 	/**
-	 * Whether the crashed instance has begun to write its {@linkplain #hasUnsavedRetry()
-	 * retry}. A write that is refused is not repeated.
+	 * Whether the crashed instance must not write its {@linkplain #hasUnsavedRetry()
+	 * retry}, because it has already tried to, or because the store may have a newer
+	 * state.
 	 */
-	private boolean retryWritten;
+	private boolean retryBarred;
 
 	private final PersistedReminders persistedReminders = new PersistedReminders();
 
@@ -181,7 +182,7 @@ final class OutputGate {
 		this.calls = snapshot.deduplicationTable();
 		this.persisted = snapshot.state();
 		this.persistedKnown = stored || (this.persistedKnown && this.restarting);
-		this.retryWritten = false;
+		this.retryBarred = false;
 		this.persistedByCheckpoint = false;
 		this.restarting = false;
 		// A state that was just handed over by another node is not persisted anywhere
@@ -603,7 +604,14 @@ final class OutputGate {
 	 * exists only in memory.
 	 */
 	boolean hasUnsavedRetry() {
-		return !this.retryWritten && this.persistedByCheckpoint && this.persistedReminders.hasOverrides();
+		return !this.retryBarred && this.persistedByCheckpoint && this.persistedReminders.hasOverrides();
+	}
+
+	/**
+	 * Record that the store may have a newer state than the persisted one.
+	 */
+	void onUnknownOutcome() {
+		this.retryBarred = true;
 	}
 
 	/**
@@ -612,7 +620,7 @@ final class OutputGate {
 	 * @return the snapshot to write, which is the one that the next instance starts from
 	 */
 	Snapshot beginRetryWrite() {
-		this.retryWritten = true;
+		this.retryBarred = true;
 		this.unpersistedCalls.undo(this.calls);
 		beginExplicitWrite(nextSequence());
 		return Snapshot.of(this.persisted, this.calls, this.persistedReminders.get());

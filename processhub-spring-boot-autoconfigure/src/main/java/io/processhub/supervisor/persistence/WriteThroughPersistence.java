@@ -552,14 +552,20 @@ final class WriteThroughPersistence extends DurablePersistence {
 
 	@Override
 	public boolean hasUnsavedRetry() {
-		return this.gate.hasUnsavedRetry() && isAvailable();
+		boolean refused = this.refusedReminder != null && this.gate.isPersistedByCheckpoint();
+		return (refused || this.gate.hasUnsavedRetry()) && isAvailable();
 	}
 
 	@Override
 	public void saveRetry() {
 		Snapshot snapshot;
 		long sequence;
+		releasePersisted();
 		synchronized (this.cell) {
+			retryRefusedReminder();
+			if (!this.gate.hasUnsavedRetry()) {
+				return;
+			}
 			snapshot = this.gate.beginRetryWrite();
 			sequence = this.gate.lastSequence();
 		}

@@ -86,6 +86,21 @@ class CrashAndStopTests {
 		assertThat(reminder.failedAttempts).isEqualTo(attempts);
 	}
 
+	@Test
+	void refusedWriteAfterACheckpointCountsAgainstAReminderBeforeTheRetryIsSaved() {
+		this.cell.checkpoint("a");
+		this.cell.settle();
+		TestOutput reminder = this.cell.change(TestOutput.of(Source.REMINDER), "b");
+		this.cell.writer.refuse();
+		this.cell.flush();
+		assertThat(this.cell.persistence.hasUnsavedRetry()).isTrue();
+		this.cell.persistence.saveRetry();
+		assertThat(reminder.failedAttempts).isOne();
+		assertThat(this.cell.persistence.hasUnsavedRetry()).isFalse();
+		this.cell.restart();
+		assertThat(reminder.failedAttempts).isOne();
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "false, 1", "true, 0" })
 	void crashCountsAgainstLostDurableMessagesUnlessAnotherMessageHasCausedIt(boolean overMessage, int attempts) {

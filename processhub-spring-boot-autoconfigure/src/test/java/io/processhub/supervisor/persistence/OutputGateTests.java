@@ -48,6 +48,13 @@ class OutputGateTests {
 	}
 
 	@Test
+	void retryIsNotWrittenAfterACommitWithAnUnknownOutcome() {
+		OutputGate gate = gateWithUnsavedRetry();
+		gate.onUnknownOutcome();
+		assertThat(gate.hasUnsavedRetry()).isFalse();
+	}
+
+	@Test
 	void instanceThatStartsFromAnotherSnapshotHasNoUnsavedRetry() {
 		OutputGate gate = gateWithUnsavedRetry();
 		gate.begin(Snapshot.EMPTY, true);
