@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
@@ -38,8 +39,11 @@ public final class TransactionEnd implements TransactionSynchronization {
 
 	private final CompletableFuture<Boolean> undone = new CompletableFuture<>();
 
-	private TransactionEnd(IntFunction<TransactionOutcome> outcome) {
+	private final BooleanSupplier foreignSavepoint;
+
+	private TransactionEnd(IntFunction<TransactionOutcome> outcome, BooleanSupplier foreignSavepoint) {
 		this.outcome = outcome;
+		this.foreignSavepoint = foreignSavepoint;
 	}
 
 	/**
@@ -59,17 +63,19 @@ public final class TransactionEnd implements TransactionSynchronization {
 	 * exceptionally if the outcome is unknown
 	 */
 	public static CompletionStage<Boolean> next() {
-		return next(TransactionOutcome::of, TransactionSynchronizationManager::registerSynchronization);
+		return next(TransactionOutcome::of, () -> false, TransactionSynchronizationManager::registerSynchronization);
 	}
 
 	/**
 	 * Return the outcome of a transaction.
 	 * @param outcome returns the outcome for the status that the manager reports
+	 * @param foreignSavepoint returns whether the savepoint that is being rolled back to
+	 * belongs to another transaction
 	 * @param registrar registers a synchronization with the transaction
 	 */
-	static CompletionStage<Boolean> next(IntFunction<TransactionOutcome> outcome,
+	static CompletionStage<Boolean> next(IntFunction<TransactionOutcome> outcome, BooleanSupplier foreignSavepoint,
 			Consumer<TransactionSynchronization> registrar) {
-		TransactionEnd end = new TransactionEnd(outcome);
+		TransactionEnd end = new TransactionEnd(outcome, foreignSavepoint);
 		registrar.accept(end);
 		return end.committed;
 	}
@@ -79,7 +85,7 @@ public final class TransactionEnd implements TransactionSynchronization {
 	 * @param action the action
 	 */
 	public static void onSavepointRollback(Runnable action) {
-		TransactionEnd end = new TransactionEnd(TransactionOutcome::of);
+		TransactionEnd end = new TransactionEnd(TransactionOutcome::of, () -> false);
 		TransactionSynchronizationManager.registerSynchronization(end);
 		end.undone.thenRun(action);
 	}
@@ -120,7 +126,7 @@ public final class TransactionEnd implements TransactionSynchronization {
 
 	@Override
 	public void savepointRollback(Object savepoint) {
-		if (!this.later.contains(savepoint) && !ConnectionSynchronizations.isOuterSavepoint()) {
+		if (!this.later.contains(savepoint) && !this.foreignSavepoint.getAsBoolean()) {
 			this.undone.complete(true);
 		}
 	}

@@ -127,7 +127,8 @@ final class TransactionWatch implements TransactionSynchronization {
 	 * @return completes as {@link TransactionEnd#next()} does
 	 */
 	CompletionStage<Boolean> end() {
-		return TransactionEnd.next((status) -> this.outcome, this::register);
+		return TransactionEnd.next((status) -> this.outcome, ConnectionSynchronizations::isOuterSavepoint,
+				this::register);
 	}
 
 	/**
