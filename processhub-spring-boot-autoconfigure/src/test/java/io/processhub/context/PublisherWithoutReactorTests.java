@@ -5,6 +5,7 @@
 
 package io.processhub.context;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -12,14 +13,18 @@ import java.util.concurrent.Flow.Publisher;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SubmissionPublisher;
 
+import org.h2.Driver;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
@@ -47,11 +52,13 @@ import static org.awaitility.Awaitility.await;
  * not on the class path.
  */
 @Tag("integration")
+@ExtendWith(OutputCaptureExtension.class)
 class PublisherWithoutReactorTests {
 
 	@Test
-	void hubSubscribesToThePublisherOfAHandlerTaskOrHook() throws Exception {
+	void hubSubscribesToThePublisherOfAHandlerTaskOrHook(CapturedOutput output) throws Exception {
 		MissingDependency.runWithout("reactor-", Application.class);
+		assertThat(output).contains("IOException: Told to fail").doesNotContain("UndeclaredThrowableException");
 	}
 
 	@EnableTransactionManagement
@@ -108,7 +115,7 @@ class PublisherWithoutReactorTests {
 				items.subscribe(subscriber);
 				items.submit(event);
 				if (fails) {
-					items.closeExceptionally(new IllegalStateException("Told to fail"));
+					items.closeExceptionally(new IOException("Told to fail"));
 				}
 				items.close();
 			};
@@ -116,7 +123,9 @@ class PublisherWithoutReactorTests {
 
 		@Bean
 		JdbcTransactionManager transactionManager() {
-			return new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+			// DriverManager loads its drivers only once, so it must not do so in this
+			// class loader
+			return new JdbcTransactionManager(new SimpleDriverDataSource(new Driver(), "jdbc:h2:mem:"));
 		}
 
 		@HubTask

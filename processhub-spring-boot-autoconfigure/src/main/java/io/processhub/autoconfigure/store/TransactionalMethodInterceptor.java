@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.concurrent.SubmissionPublisher;
 import java.util.function.Supplier;
 
 import org.aopalliance.intercept.MethodInterceptor;
@@ -137,9 +138,7 @@ final class TransactionalMethodInterceptor {
 						: value;
 			}
 			if (value instanceof Flow.Publisher<?> publisher && isWorkOfHandler(value)) {
-				await(publisher);
-				// Do not return the publisher, because the hub would subscribe again
-				return null;
+				return await(publisher);
 			}
 			if (!(value instanceof CompletionStage<?> stage)) {
 				publish(value, null);
@@ -154,15 +153,28 @@ final class TransactionalMethodInterceptor {
 			return this.listeners.stream().anyMatch((listener) -> listener.isWorkOfHandler(this.origin, value));
 		}
 
-		private void await(Flow.Publisher<?> publisher) throws Exception {
+		/**
+		 * Wait for a publisher, which is not returned because the hub would subscribe
+		 * again.
+		 * @return a publisher that replays a checked exception, which the proxy would
+		 * wrap, or {@code null} if the publisher has completed
+		 */
+		private @Nullable Object await(Flow.Publisher<?> publisher) throws Exception {
 			try {
 				PublisherReply.await(publisher);
 			}
 			catch (Exception ex) {
 				this.transaction.setRollbackOnly();
-				throw ex;
+				if (ex instanceof RuntimeException
+						|| this.invocation.getMethod().getReturnType() != Flow.Publisher.class) {
+					throw ex;
+				}
+				SubmissionPublisher<Object> failed = new SubmissionPublisher<>(Runnable::run, 1);
+				failed.closeExceptionally(ex);
+				return failed;
 			}
 			publish(null, null);
+			return null;
 		}
 
 		private void publishIfDone(CompletableFuture<?> future) {

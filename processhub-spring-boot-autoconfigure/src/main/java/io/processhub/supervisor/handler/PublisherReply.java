@@ -37,6 +37,10 @@ public final class PublisherReply implements DeferredReply, Flow.Subscriber<Obje
 			source.subscribe(subscriber);
 			subscriber.reply.get();
 		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw ex;
+		}
 		catch (ExecutionException ex) {
 			ReflectionUtils.rethrowException((ex.getCause() != null) ? ex.getCause() : ex);
 		}
