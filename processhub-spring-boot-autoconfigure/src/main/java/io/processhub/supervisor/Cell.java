@@ -170,6 +170,18 @@ final class Cell extends StoppableCell {
 		}
 	}
 
+	/**
+	 * Take the turn away from a thread that hangs. Called under the monitor.
+	 * @return the new turn, which the caller must run
+	 */
+	Turn replaceTurn(Turn stuck) {
+		assert Thread.holdsLock(this);
+		stuck.replaced();
+		Turn successor = new Turn(this);
+		this.turn = successor;
+		return successor;
+	}
+
 	@Nullable Turn turn() {
 		return this.turn;
 	}

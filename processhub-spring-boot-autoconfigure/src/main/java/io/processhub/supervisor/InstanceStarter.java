@@ -84,7 +84,8 @@ final class InstanceStarter {
 			InstanceCallbacks.destroy(instance, this.cell.type());
 		}
 		else if (error != null) {
-			failed(instance, error, batch, unmerged != null);
+			StartBatch waiting = batch;
+			InstanceDisposal.run(instance, null, () -> failed(instance, error, waiting, unmerged != null));
 		}
 		else {
 			started(instance, batch);
@@ -135,7 +136,6 @@ final class InstanceStarter {
 	 * this node
 	 */
 	private void failed(Instance instance, Throwable error, @Nullable StartBatch batch, boolean ownState) {
-		InstanceCallbacks.destroy(instance, this.cell.type());
 		boolean unreadable = batch != null && batch.isStateKept() && !ownState
 				&& error instanceof UnreadableStateException;
 		if (batch == null || (batch.restartsOnFailure() && !unreadable)) {

@@ -18,7 +18,6 @@ import io.processhub.state.SnapshotFormat;
 import io.processhub.state.UnreadableStateException;
 import io.processhub.supervisor.persistence.StatePersistence;
 import io.processhub.time.Backoff;
-import io.processhub.time.HubScheduler.Cancellable;
 
 /**
  * Cleans up after an instance that has crashed or ended by itself, and then restarts or
@@ -39,11 +38,6 @@ final class RestartHandler {
 
 	private final Instance instance;
 
-	/**
-	 * Guarded by the monitor of the cell.
-	 */
-	private boolean destroyed;
-
 	RestartHandler(Cell cell, Instance instance) {
 		this.cell = cell;
 		this.context = cell.context;
@@ -60,7 +54,10 @@ final class RestartHandler {
 		if (shouldRestart(crash)) {
 			keepState();
 		}
-		destroy(null);
+		InstanceDisposal.run(this.instance, null, () -> restartAfterCrash(crash));
+	}
+
+	private void restartAfterCrash(@Nullable Throwable crash) {
 		if (this.instance.isRolledBack()) {
 			// Restart without a backoff after a rollback. The failed message has its own
 			// retry delay and attempt limit, and must not delay the other messages
@@ -78,47 +75,15 @@ final class RestartHandler {
 		if (this.instance.isRolledBack()) {
 			this.instance.endStreams(false);
 			keepState();
-			destroy(StopReason.MIGRATED);
-			restart(this.cell.restartHistory(), Duration.ZERO);
+			InstanceDisposal.run(this.instance, StopReason.MIGRATED,
+					() -> restart(this.cell.restartHistory(), Duration.ZERO));
 			return;
 		}
 		this.instance.endStreams(!shouldRestart(null));
 		if (shouldRestart(null)) {
 			keepState();
 		}
-		destroy(StopReason.STOPPED);
-		restart(null, false);
-	}
-
-	/**
-	 * Invoke the last callbacks of the instance, and interrupt them after the shutdown
-	 * timeout.
-	 * @param reason the argument for {@code stopping}, or {@code null} to skip that
-	 * callback
-	 */
-	private void destroy(@Nullable StopReason reason) {
-		Cancellable timeout = this.context.scheduler.schedule(Duration.ofMillis(this.cell.shutdownMillis()),
-				this::interruptCallbacks);
-		if (reason != null) {
-			InstanceCallbacks.stopping(this.instance, reason);
-		}
-		InstanceCallbacks.destroy(this.instance, this.cell.type());
-		synchronized (this.cell) {
-			this.destroyed = true;
-		}
-		timeout.cancel();
-	}
-
-	private void interruptCallbacks() {
-		synchronized (this.cell) {
-			Turn turn = this.cell.turn();
-			if (this.destroyed || turn == null) {
-				return;
-			}
-			turn.interrupt();
-		}
-		SafeLog.warn(SupervisorContext.logger, text("took longer than its shutdown timeout, and was interrupted"),
-				null);
+		InstanceDisposal.run(this.instance, StopReason.STOPPED, () -> restart(null, false));
 	}
 
 	/**

@@ -45,6 +45,11 @@ final class Turn implements GroupedTask {
 	private boolean interrupted;
 
 	/**
+	 * Whether the cell has continued with another turn.
+	 */
+	private boolean replaced;
+
+	/**
 	 * Whether the current message is being handled on the thread of its sender rather
 	 * than on a worker.
 	 */
@@ -464,7 +469,7 @@ final class Turn implements GroupedTask {
 		}
 	}
 
-	private void work() {
+	void work() {
 		Cell cell = this.cell;
 		long began = cell.context.scheduler.nanoTime();
 		int handled = 0;
@@ -514,6 +519,9 @@ final class Turn implements GroupedTask {
 	private Work proceed() {
 		synchronized (this.cell) {
 			clearInterrupt();
+			if (this.replaced) {
+				return Work.LOST;
+			}
 			if (this.current != null) {
 				this.cell.endMessage();
 			}
@@ -546,6 +554,10 @@ final class Turn implements GroupedTask {
 	 */
 	private Work detach() {
 		synchronized (this.cell) {
+			if (this.replaced) {
+				leaveThread();
+				return Work.LOST;
+			}
 			this.cell.endMessage();
 			Work work = this.cell.nextWork();
 			if (work != Work.LOST) {
@@ -589,6 +601,13 @@ final class Turn implements GroupedTask {
 		synchronized (this.cell) {
 			return this.cell.phase() == Phase.GONE;
 		}
+	}
+
+	/**
+	 * Mark this turn as lost, because its thread hangs. Called under the monitor.
+	 */
+	void replaced() {
+		this.replaced = true;
 	}
 
 	private void leaveThread() {
@@ -675,7 +694,8 @@ final class Turn implements GroupedTask {
 		STOP,
 
 		/**
-		 * The cell has terminated, and the thread with the turn must not touch it.
+		 * The cell has terminated or has replaced the turn, and the thread must not touch
+		 * the cell.
 		 */
 		LOST
 
