@@ -684,13 +684,6 @@ final class Instance implements ProcessContext, InstanceHandle {
 		if (this.crash instanceof MessageRefusedException refusal) {
 			throw refusal;
 		}
-		synchronized (this.cell) {
-			if (this.cell.instance() != this) {
-				// An abandoned instance must not overwrite the state of its successor
-				return CompletableFuture.failedFuture(this.cell.context.persistence.unavailable(this.cell.id,
-						"an instance that has ended cannot take a checkpoint", null));
-			}
-		}
 		HandlerCommit.of(this).map(HandlerCommit::atomic).ifPresent(AtomicHandler::checkCheckpointAllowed);
 		return this.cell.persistence().checkpoint(this);
 	}

@@ -101,6 +101,8 @@ final class InstanceDisposal {
 			}
 			successor = this.cell.replaceTurn(turn);
 		}
+		this.cell.context.startQueue.abandoned(this.cell);
+		this.cell.context.waits.end(this.cell);
 		SafeLog.error(SupervisorContext.logger, this.cell.context.describe(this.cell.id,
 				"its instance did not end when it was interrupted, and was abandoned; it may still run and hold resources"
 						+ StopBatch.describe(this.cell.id, stuck)),

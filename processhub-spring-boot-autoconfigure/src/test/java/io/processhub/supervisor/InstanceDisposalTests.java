@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.Backoff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +30,8 @@ class InstanceDisposalTests {
 
 	private static final Duration UNTIL_ABANDONED = Duration.ofSeconds(6);
 
-	private final SupervisorFixture fixture = new SupervisorFixture();
+	private final SupervisorFixture fixture = new SupervisorFixture(new SupervisorSettings(3, Duration.ofSeconds(10),
+			Backoff.fixed(Duration.ofMillis(10)), Duration.ofSeconds(1), 100, 1));
 
 	private final Recorder first = new Recorder();
 
@@ -86,14 +88,15 @@ class InstanceDisposalTests {
 	}
 
 	@Test
-	void abandonedInstanceCannotTakeACheckpoint() throws Exception {
-		this.fixture.run(start());
-		this.first.context().stop();
+	void abandonedStartNoLongerCountsTowardsTheLimit() throws Exception {
+		this.first.startFailure = new IllegalStateException("Told not to start");
+		start();
 		runUntilDestructionHangs();
 		this.fixture.advance(UNTIL_ABANDONED.plusSeconds(1));
-		assertThat(this.first.context().checkpoint()).failsWithin(Duration.ZERO)
-			.withThrowableThat()
-			.withMessageContaining("an instance that has ended cannot take a checkpoint");
+		CompletableFuture<?> next = start();
+		this.fixture.run();
+		assertThat(next).isCompleted();
+		assertThat(this.second.log).containsExactly("started");
 	}
 
 	private void runUntilDestructionHangs() throws InterruptedException {
@@ -110,11 +113,10 @@ class InstanceDisposalTests {
 
 	private final class HangingFactory implements ProcessType.InstanceFactory {
 
-		private int created;
-
 		@Override
 		public Object create() {
-			return (this.created++ == 0) ? InstanceDisposalTests.this.first : InstanceDisposalTests.this.second;
+			return (InstanceDisposalTests.this.entered.getCount() > 0) ? InstanceDisposalTests.this.first
+					: InstanceDisposalTests.this.second;
 		}
 
 		@Override

@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 
@@ -38,6 +40,7 @@ abstract sealed class DurablePersistence extends StatePersistence permits Period
 
 	@Override
 	public final CompletableFuture<Void> checkpoint(InstanceHandle instance) {
+		assertCurrent(instance);
 		PersistenceContext context = this.cell.persistenceContext();
 		CheckpointFuture result = new CheckpointFuture(context.propagation().bind(context.workers()));
 		if (this.cell.stateWriter().isAvailable()) {
@@ -51,6 +54,17 @@ abstract sealed class DurablePersistence extends StatePersistence permits Period
 	}
 
 	abstract void checkpoint(InstanceHandle instance, CheckpointFuture result);
+
+	/**
+	 * Prevent an abandoned instance from overwriting the state of its successor. Called
+	 * again after the state has been captured, because the capture can hang too.
+	 */
+	final void assertCurrent(InstanceHandle instance) {
+		synchronized (this.cell) {
+			Assert.state(this.cell.instance() == instance, () -> this.cell.persistenceContext()
+				.describe(this.cell.id(), "an instance that has ended cannot take a checkpoint"));
+		}
+	}
 
 	/**
 	 * Serialize the state of an instance, and check that it can be read back.

@@ -200,6 +200,7 @@ final class ExplicitCheckpoint {
 		ProjectedState projected = this.persistence.projected();
 		this.updatesProjection = projected != null && projected.needsUpdate(this.instance, state);
 		synchronized (this.cell) {
+			this.persistence.assertCurrent(this.instance);
 			// Until the commit, only the snapshot has the flag
 			boolean wasProjected = this.gate.calls().isProjected();
 			this.gate.calls().setProjected(wasProjected || this.updatesProjection);

@@ -67,6 +67,7 @@ final class PeriodicPersistence extends DurablePersistence {
 	@Override
 	void checkpoint(InstanceHandle instance, CheckpointFuture result) {
 		Snapshot snapshot = snapshot(captureVerified(instance));
+		assertCurrent(instance);
 		instance.afterCheckpoint(snapshot);
 		write(snapshot).whenComplete((done, failure) -> {
 			if (failure != null) {

@@ -22,6 +22,7 @@ import io.processhub.state.Snapshot;
 import io.processhub.supervisor.persistence.MessageOutput.Source;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for the buffered output and the next snapshot of a
@@ -113,6 +114,17 @@ class CrashAndStopTests {
 		assertThat(durable.failure).isNotNull();
 		assertThat(durable.failedAttempts).isEqualTo(attempts);
 		assertThat(reminder.failedAttempts).isZero();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	void replacedInstanceCannotTakeACheckpoint(Durability durability) {
+		this.cell = new TestCell(durability);
+		TestInstance replaced = this.cell.instance;
+		this.cell.start(Snapshot.of(TestInstance.encode("newer"), Reminders.NONE));
+		assertThatIllegalStateException().isThrownBy(() -> this.cell.persistence.checkpoint(replaced))
+			.withMessageContaining("an instance that has ended cannot take a checkpoint");
+		assertThat(this.cell.writer.inFlight).isEmpty();
 	}
 
 	@Test
