@@ -84,6 +84,12 @@ class IsolationSimulationTests {
 	}
 
 	@Test
+	void retryOfAStartDoesNotBringBackAProcessThatWasStoppedMeanwhile() {
+		SimulationPlan plan = slowWorkers(Durability.CLUSTER, false);
+		assertThat(SimulationRun.of(plan.course(1799151709), plan).failure()).isNull();
+	}
+
+	@Test
 	void invariantsHoldIfASideLosesARestoredRecordAgain() {
 		SimulationPlan plan = slowWorkers(Durability.NONE, false);
 		assertThat(SimulationRun.of(plan.course(1798735809), plan).failure()).isNull();

@@ -186,7 +186,8 @@ public final class BatchingProcessCreator implements ProcessCreator {
 	private void finish(Map<String, PendingStart> batch, StartResult result) {
 		for (ProcessError error : result.errors()) {
 			PendingStart pending = batch.get(error.id());
-			// NOT_FOUND means that the durable message for the process is gone
+			// NOT_FOUND means that the durable message for the process is gone, or that
+			// the process has already been stopped again
 			if (pending != null && error.reason() != ProcessError.Reason.NOT_FOUND) {
 				new StartResult(result.hub(), StartResult.Status.FAILED, Map.of(), List.of(error), false).failure()
 					.ifPresent(pending.done()::completeExceptionally);

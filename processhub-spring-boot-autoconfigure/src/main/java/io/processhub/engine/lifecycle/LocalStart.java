@@ -19,6 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.ProcessError;
 import io.processhub.ProcessError.Reason;
 import io.processhub.ProcessState;
@@ -153,7 +155,11 @@ public final class LocalStart {
 		Map<String, StartOutcome> refused = new HashMap<>();
 		List<SlotOperation> claims = new ArrayList<>(request.size());
 		for (StoredSpec spec : request.specs()) {
-			if (!cluster.fitsHere(spec)) {
+			Failed stopped = findStop(spec, request);
+			if (stopped != null) {
+				refused.put(spec.id(), stopped);
+			}
+			else if (!cluster.fitsHere(spec)) {
 				// Reject the process, because it requires a label that this node lacks.
 				// The requesting node chose this node without knowing its labels, or the
 				// labels that the process type requires
@@ -188,6 +194,18 @@ public final class LocalStart {
 				outcomes.putAll(refused);
 				return outcomes;
 			});
+	}
+
+	/**
+	 * Check whether an earlier attempt of a request has started a process that has been
+	 * stopped since. A retry must not bring that process back. The directory cannot
+	 * refuse the claim, because its backups on older nodes would accept the same command.
+	 * @return the outcome of the retry, or {@code null} if this node knows of no such
+	 * stop
+	 */
+	@Nullable Failed findStop(StoredSpec spec, ProcessStartRequest request) {
+		return this.registry.hasTombstone(spec.id(), request.token()) ? new Failed(this.startErrors.stopped(spec))
+				: null;
 	}
 
 	/**

@@ -74,6 +74,12 @@ public final class StartErrors {
 		return (failure instanceof HubPartitionedException) ? Reason.PARTITIONED : Reason.START_FAILED;
 	}
 
+	ProcessError stopped(StoredSpec spec) {
+		return new ProcessError(spec.id(), null, Reason.NOT_FOUND,
+				"Process '%s' of hub '%s' was started, but was stopped before the start was confirmed"
+					.formatted(spec.id(), this.context.hubId()));
+	}
+
 	ProcessError absent(StoredSpec spec, Cluster cluster) {
 		List<String> names = cluster.view().nodes().stream().map(HubNode::name).toList();
 		return new ProcessError(spec.id(), String.join(", ", spec.nodes()), Reason.NODE_ABSENT,

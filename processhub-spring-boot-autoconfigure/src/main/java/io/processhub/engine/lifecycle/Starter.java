@@ -101,7 +101,11 @@ public final class Starter {
 		List<StoredSpec> unplaced = new ArrayList<>();
 		for (StoredSpec spec : startRequest.specs()) {
 			HubNode target = cluster.target(spec);
-			if (target == null && cluster.isAbsent(spec)) {
+			Failed stopped = this.localStart.findStop(spec, startRequest);
+			if (stopped != null) {
+				outcomes.put(spec.id(), stopped);
+			}
+			else if (target == null && cluster.isAbsent(spec)) {
 				outcomes.put(spec.id(), new Failed(this.startErrors.absent(spec, cluster)));
 			}
 			else if (target == null && cluster.lacks(cluster.labels(spec)) && !mayWait(startRequest, deadline)) {
