@@ -84,6 +84,12 @@ class SimulatedMemberList extends MemberListRow {
 	 */
 	private final Map<SimulatedMember, Set<String>> unconfirmedAdmissions = new HashMap<>();
 
+	/**
+	 * The unlisted nodes in the view of each member that have read the list later than
+	 * that member. Such a node tells the members that it is about to admit itself.
+	 */
+	private final Map<SimulatedMember, Set<SimulatedMember>> announcedAdmissions = new HashMap<>();
+
 	private final Map<SimulatedMember, Long> reportedVersion = new HashMap<>();
 
 	private long lastOutage = Long.MIN_VALUE;
@@ -122,6 +128,7 @@ class SimulatedMemberList extends MemberListRow {
 		else {
 			this.lastReply.put(member, this.world.millis());
 			Runnable reply = request.execute();
+			updateAnnouncedAdmissions(member);
 			List<String> members = memberIds();
 			long version = super.read().version();
 			member.later(latency(), () -> {
@@ -132,6 +139,15 @@ class SimulatedMemberList extends MemberListRow {
 				this.reportedMembers.put(member, members);
 				reply.run();
 			});
+		}
+	}
+
+	private void updateAnnouncedAdmissions(SimulatedMember reader) {
+		this.announcedAdmissions.remove(reader);
+		if (find(memberIds()).noneMatch(reader::equals)) {
+			find(memberIds()).filter((member) -> member.sees(reader))
+				.forEach((member) -> this.announcedAdmissions.computeIfAbsent(member, (key) -> new HashSet<>())
+					.add(reader));
 		}
 	}
 
@@ -357,12 +373,15 @@ class SimulatedMemberList extends MemberListRow {
 	}
 
 	/**
-	 * Return whether a listed member has tried to admit a node that has since gone, and
-	 * has not learned the outcome. That node could be a member on another side.
+	 * Return whether a listed member has not learned the outcome of the admission of a
+	 * node that has since gone. That node could be a member on another side.
 	 */
 	private boolean isAdmissionUnknown() {
 		return find(memberIds()).filter(SimulatedMember::isAlive)
-			.anyMatch((member) -> countGone(this.unconfirmedAdmissions.getOrDefault(member, Set.of())) > 0);
+			.anyMatch((member) -> countGone(this.unconfirmedAdmissions.getOrDefault(member, Set.of())) > 0
+					|| !this.announcedAdmissions.getOrDefault(member, Set.of())
+						.stream()
+						.allMatch(SimulatedMember::isAlive));
 	}
 
 	/**

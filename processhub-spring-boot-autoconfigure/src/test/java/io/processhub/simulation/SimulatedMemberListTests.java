@@ -87,6 +87,21 @@ class SimulatedMemberListTests {
 		assertThat(this.list.isUnconfirmed()).isFalse();
 	}
 
+	@Test
+	void nodeThatHasReadTheListLastAllowsRejectionsFromItsCrashUntilTheMemberReadsTheList() {
+		SimulatedMember candidate = joinDuringOutage("n2");
+		this.list.disconnect(List.of(this.first));
+		this.list.storeOf(candidate).read("sim");
+		this.world.run(Duration.ofMillis(21));
+		this.list.disconnect(List.of(this.first, candidate));
+		assertThat(this.list.isUnconfirmed()).isFalse();
+		this.cluster.crash(candidate);
+		assertThat(this.list.isUnconfirmed()).isTrue();
+		this.world.run(OUTAGE);
+		joinDuringOutage("n3");
+		assertThat(this.list.isUnconfirmed()).isFalse();
+	}
+
 	private SimulatedMember join(String name) {
 		SimulatedMember member = this.cluster.join(name);
 		this.world.run(Duration.ofSeconds(3));

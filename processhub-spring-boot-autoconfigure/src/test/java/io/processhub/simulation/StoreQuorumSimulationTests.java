@@ -109,6 +109,12 @@ class StoreQuorumSimulationTests {
 	}
 
 	@Test
+	void quorumReturnsWithTheDatabaseIfANodeCrashesAfterAnnouncingItsOwnAdmission() {
+		SimulationPlan plan = new StoreQuorumPlan(Durability.STORE, 3);
+		assertThat(SimulationRun.of(plan.course(1799151819), plan).failure()).isNull();
+	}
+
+	@Test
 	void memberStopsInAPartitionIfTheReplyToAnAdmissionWasLost() {
 		SimulationPlan plan = new StoreQuorumPlan(Durability.CLUSTER, 2);
 		assertThat(SimulationRun.of(plan.course(1799069153), plan).failure()).isNull();
