@@ -58,7 +58,8 @@ public record ProcessError(String id, @Nullable String node, Reason reason, Stri
 		ALREADY_STARTED,
 
 		/**
-		 * No process with the id exists.
+		 * No process with the id exists. For a start, the process has ended or was
+		 * stopped before the start was confirmed.
 		 */
 		NOT_FOUND,
 

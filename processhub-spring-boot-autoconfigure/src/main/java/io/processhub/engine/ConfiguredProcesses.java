@@ -124,7 +124,12 @@ final class ConfiguredProcesses {
 	}
 
 	private static List<ProcessSpec> failed(Collection<ProcessSpec> processes, StartResult result) {
-		List<String> ids = result.errors().stream().map(ProcessError::id).toList();
+		// NOT_FOUND means that the process has started, and has been stopped since
+		List<String> ids = result.errors()
+			.stream()
+			.filter((error) -> error.reason() != ProcessError.Reason.NOT_FOUND)
+			.map(ProcessError::id)
+			.toList();
 		return processes.stream().filter((process) -> ids.contains(process.id())).toList();
 	}
 

@@ -204,8 +204,14 @@ public final class LocalStart {
 	 * stop
 	 */
 	@Nullable Failed findStop(StoredSpec spec, ProcessStartRequest request) {
-		return this.registry.hasTombstone(spec.id(), request.token()) ? new Failed(this.startErrors.stopped(spec))
-				: null;
+		if (!this.registry.hasTombstone(spec.id(), request.token())) {
+			return null;
+		}
+		// If the id has been started again, the claim reports the existing process
+		ProcessRecord current = this.registry.get(spec.id());
+		boolean replaced = current != null && current.incarnation() != request.token()
+				&& current.state() != ProcessState.FAILED;
+		return replaced ? null : new Failed(this.startErrors.stopped(spec));
 	}
 
 	/**

@@ -388,7 +388,8 @@ public final class ProcessCommands {
 			Set<String> permanentlyFailed) {
 		List<String> failed = new ArrayList<>();
 		for (ProcessError error : started.errors()) {
-			if (error.reason() != Reason.ALREADY_STARTED && !permanentlyFailed.contains(error.id())) {
+			if (error.reason() != Reason.ALREADY_STARTED && error.reason() != Reason.NOT_FOUND
+					&& !permanentlyFailed.contains(error.id())) {
 				failed.add(error.id());
 			}
 		}
