@@ -99,9 +99,8 @@ class StrangerIntegrationTests {
 					}
 				});
 				oldest.pause();
-				Awaitility.await()
-					.atMost(Duration.ofSeconds(30))
-					.until(() -> second.getCluster().getMembers().size() < 3);
+				// Hazelcast calls the listener after it has updated the members
+				Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !left.isEmpty());
 				assertThat(left).extracting((member) -> member.getAddress().getPort())
 					.containsExactly(ports.lastPort());
 				assertThat(second.getCluster().getMembers()).hasSize(2);
