@@ -85,8 +85,8 @@ class SimulatedMemberList extends MemberListRow {
 	private final Map<SimulatedMember, Set<String>> unconfirmedAdmissions = new HashMap<>();
 
 	/**
-	 * The unlisted nodes in the view of each member that have read the list later than
-	 * that member. Such a node tells the members that it is about to admit itself.
+	 * For each member, the joining nodes that have read the member list more recently.
+	 * Such a node may have announced that it will add itself to the list.
 	 */
 	private final Map<SimulatedMember, Set<SimulatedMember>> announcedAdmissions = new HashMap<>();
 
