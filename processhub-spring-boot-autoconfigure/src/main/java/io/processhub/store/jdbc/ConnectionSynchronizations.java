@@ -6,7 +6,10 @@
 package io.processhub.store.jdbc;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -24,13 +27,24 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * outer transaction, whereas Spring would report the outcome of the inner one.
  * <p>
  * Spring also reports every savepoint to the innermost transaction. This class redirects
- * the savepoint of a {@code NESTED} transaction that is on a suspended connection.
+ * the savepoint of a {@code NESTED} transaction that is on a suspended connection, and an
+ * inner transaction's report of a rollback to a savepoint from before the suspension.
  */
 final class ConnectionSynchronizations implements TransactionSynchronization {
 
 	private final Key key;
 
 	private final List<TransactionSynchronization> pending = new ArrayList<>(0);
+
+	/**
+	 * The savepoints that were set while the transaction was the innermost one.
+	 */
+	private final Set<Object> savepoints = Collections.newSetFromMap(new IdentityHashMap<>(0));
+
+	/**
+	 * The synchronizations that were suspended with the transaction.
+	 */
+	private List<TransactionSynchronization> suspended = List.of();
 
 	/**
 	 * Whether the holder was marked as synchronized when the transaction began. A JDBC
@@ -80,6 +94,7 @@ final class ConnectionSynchronizations implements TransactionSynchronization {
 		ConnectionSynchronizations suspended = findSuspended(holder);
 		if (suspended != null) {
 			suspended.pending.add(synchronization);
+			suspended.forwardRollbacks();
 		}
 		else {
 			TransactionSynchronizationManager.registerSynchronization(synchronization);
@@ -89,6 +104,11 @@ final class ConnectionSynchronizations implements TransactionSynchronization {
 	static void afterBegin(DefaultTransactionStatus status) {
 		ifNestedInSuspended(status,
 				(suspended) -> suspended.pending.forEach((synchronization) -> synchronization.savepoint(status)));
+		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+			if (resource instanceof ConnectionSynchronizations suspended) {
+				suspended.forwardRollbacks();
+			}
+		}
 	}
 
 	static void beforeRollback(DefaultTransactionStatus status) {
@@ -124,9 +144,27 @@ final class ConnectionSynchronizations implements TransactionSynchronization {
 			.anyMatch((resource) -> resource instanceof ConnectionSynchronizations suspended && suspended.rollingBack);
 	}
 
+	/**
+	 * Have the current transaction report each rollback to a savepoint of this one.
+	 * Spring ignores the registration if the current transaction has an equal forwarder.
+	 */
+	private void forwardRollbacks() {
+		if (!this.savepoints.isEmpty() && TransactionSynchronizationManager.isSynchronizationActive()) {
+			TransactionSynchronizationManager.registerSynchronization(new RollbackForwarder(this));
+		}
+	}
+
+	@Override
+	public void savepoint(Object savepoint) {
+		this.savepoints.add(savepoint);
+	}
+
 	@Override
 	public void suspend() {
 		this.rollingBack = false;
+		if (!this.savepoints.isEmpty()) {
+			this.suspended = TransactionSynchronizationManager.getSynchronizations();
+		}
 		TransactionSynchronizationManager.bindResource(this.key, this);
 	}
 
@@ -144,6 +182,18 @@ final class ConnectionSynchronizations implements TransactionSynchronization {
 	}
 
 	private record Key(ConnectionHolder holder) {
+	}
+
+	private record RollbackForwarder(ConnectionSynchronizations target) implements TransactionSynchronization {
+
+		@Override
+		public void savepointRollback(Object savepoint) {
+			if (this.target.savepoints.contains(savepoint)) {
+				this.target.suspended.forEach((synchronization) -> synchronization.savepointRollback(savepoint));
+				this.target.pending.forEach((synchronization) -> synchronization.savepointRollback(savepoint));
+			}
+		}
+
 	}
 
 }

@@ -284,6 +284,41 @@ class JdbcStoreTransactionTests {
 			assertSaved();
 		}
 
+		@ParameterizedTest
+		@CsvSource({ "true", "false" })
+		void rollbackOfTheOuterStatusWithinATransactionOfAnotherDatabaseUndoesASave(boolean savedWithin) {
+			assumeSavepoints();
+			this.transaction.executeWithoutResult((outer) -> {
+				Object savepoint = outer.createSavepoint();
+				if (savedWithin) {
+					inOtherDatabase(() -> {
+						save();
+						outer.rollbackToSavepoint(savepoint);
+					});
+				}
+				else {
+					save();
+					otherDatabase().executeWithoutResult((inner) -> outer.rollbackToSavepoint(savepoint));
+				}
+			});
+			assertRolledBack();
+		}
+
+		@Test
+		void rollbackOfTheOuterStatusWithinATransactionOfAnotherDatabaseKeepsAnEarlierSave() {
+			assumeSavepoints();
+			this.transaction.executeWithoutResult((outer) -> {
+				save();
+				Object savepoint = outer.createSavepoint();
+				otherDatabase().executeWithoutResult((inner) -> {
+					save();
+					outer.rollbackToSavepoint(savepoint);
+				});
+			});
+			assertThat(states()).isOne();
+			assertThat(this.outcomes).map(CompletableFuture::join).containsExactly(true, false);
+		}
+
 		@Test
 		void rollbackToASavepointWithinATransactionOfAnotherDatabaseUndoesASave() {
 			assumeSavepoints();
