@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -191,9 +190,7 @@ public final class HubTaskScanner {
 				!method.getReturnType().getName().equals("kotlinx.coroutines.flow.Flow")
 						|| ReactiveTypes.isReactive(method.getReturnType()),
 				"a task that returns a Flow needs the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
-		Assert.state(
-				ReactiveTypes.REACTOR_PRESENT || Flow.Publisher.class.isAssignableFrom(method.getReturnType())
-						|| !Publishers.isStream(method.getReturnType()),
+		Assert.state(!Publishers.needsReactor(method.getReturnType()),
 				"a task that returns this kind of publisher needs the dependency io.projectreactor:reactor-core");
 		String problem = ReactiveTypes.findSuspensionProblem(method, bean.userClass());
 		Assert.state(problem == null, () -> String.valueOf(problem));

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.reactivestreams.FlowAdapters;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -61,6 +62,34 @@ class PublisherWithoutReactorTests {
 		assertThat(output).contains("IOException: Told to fail").doesNotContain("UndeclaredThrowableException");
 	}
 
+	@Test
+	void taskThatReturnsAnotherStreamTypeFailsTheStartup() throws Exception {
+		MissingDependency.runWithout("reactor-", ReactiveStreamsApplication.class);
+	}
+
+	private static ApplicationContextRunner contextRunner() {
+		return new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class,
+					ProcessHubAutoConfiguration.class, ProcessHubTestAutoConfiguration.class))
+			.withPropertyValues("processhub-test.time=system");
+	}
+
+	static class ReactiveStreamsApplication implements Runnable {
+
+		@Override
+		public void run() {
+			contextRunner().withUserConfiguration(ReactiveStreamsApplication.class)
+				.run((context) -> assertThat(context).getFailure()
+					.hasStackTraceContaining("needs the dependency io.projectreactor:reactor-core"));
+		}
+
+		@HubTask
+		org.reactivestreams.Publisher<String> export(Export export) {
+			return FlowAdapters.toPublisher(Application.recording("task", export.fails()));
+		}
+
+	}
+
 	@EnableTransactionManagement
 	static class Application implements Runnable {
 
@@ -72,11 +101,7 @@ class PublisherWithoutReactorTests {
 
 		@Override
 		public void run() {
-			new ApplicationContextRunner()
-				.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class,
-						ProcessHubAutoConfiguration.class, ProcessHubTestAutoConfiguration.class))
-				.withPropertyValues("processhub-test.time=system")
-				.withUserConfiguration(Application.class, Exporter.class)
+			contextRunner().withUserConfiguration(Application.class, Exporter.class)
 				.run((context) -> exercise(context.getBean(ProcessHubOperations.class)));
 		}
 

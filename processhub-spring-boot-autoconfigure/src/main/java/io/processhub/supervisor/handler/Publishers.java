@@ -9,6 +9,7 @@ import java.util.concurrent.Flow;
 
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.FlowAdapters;
+import org.reactivestreams.Publisher;
 
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
@@ -45,6 +46,16 @@ public final class Publishers {
 	}
 
 	/**
+	 * Return whether a type is a stream to which the hub cannot subscribe, because
+	 * Reactor is missing. Without Reactor, Spring has no adapter even for the
+	 * {@code Publisher} of Reactive Streams.
+	 */
+	public static boolean needsReactor(Class<?> type) {
+		return !ReactiveTypes.REACTOR_PRESENT && REACTIVE_STREAMS && !Flow.Publisher.class.isAssignableFrom(type)
+				&& (isStream(type) || Adapters.isPublisher(type));
+	}
+
+	/**
 	 * Convert the return value of a streaming method to a publisher.
 	 * @throws IllegalStateException if the value is {@code null} or not a stream
 	 */
@@ -78,6 +89,10 @@ public final class Publishers {
 		static boolean isStream(Class<?> type) {
 			ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(type);
 			return adapter != null && adapter.isMultiValue() && adapter.getReactiveType() == type;
+		}
+
+		static boolean isPublisher(Class<?> type) {
+			return Publisher.class.isAssignableFrom(type);
 		}
 
 		static Flow.Publisher<?> from(Object returned) {
