@@ -139,7 +139,8 @@ public @interface HubProcess {
 	 * then read and change state that is bound to the caller's thread, such as a
 	 * transaction, the MDC or the security context. By default, handlers run on the
 	 * worker threads of the hub. So does the handler of a {@link Durability#STORE STORE}
-	 * process whose caller has a transaction open.
+	 * process whose caller has a transaction open, and any handler that a process of
+	 * another hub calls.
 	 * @return whether handlers may run on the caller's thread
 	 */
 	boolean callerRuns() default false;

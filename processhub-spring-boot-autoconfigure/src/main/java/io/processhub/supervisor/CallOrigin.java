@@ -118,10 +118,12 @@ public final class CallOrigin {
 	private void run(Runnable task) {
 		CallOrigin previous = this.inherited.get();
 		this.inherited.set(this);
+		SupervisorContext previousOwner = ThreadOwner.replace((this.turn != null) ? this.turn.cell().context : null);
 		try {
 			task.run();
 		}
 		finally {
+			ThreadOwner.replace(previousOwner);
 			this.inherited.set(previous);
 		}
 	}

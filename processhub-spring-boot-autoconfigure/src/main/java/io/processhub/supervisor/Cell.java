@@ -337,7 +337,7 @@ final class Cell extends StoppableCell {
 	@Nullable DeliveryResult offer(int replica, Envelope envelope, boolean mayRunHere) {
 		int size = envelope.size();
 		boolean inline = mayRunHere && type().callerRuns() && this.load.bulkhead == null
-				&& this.context.nesting()[0] < HandlerInvocation.MAX_NESTING;
+				&& this.context.nesting()[0] < HandlerInvocation.MAX_NESTING && ThreadOwner.isAvailableTo(this.context);
 		if (inline) {
 			awaitSender();
 		}

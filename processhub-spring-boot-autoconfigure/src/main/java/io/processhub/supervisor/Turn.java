@@ -430,6 +430,7 @@ final class Turn implements GroupedTask {
 		SupervisorContext context = this.cell.context;
 		WaitGraph waits = context.waits;
 		Turn before = waits.enter(this);
+		SupervisorContext previousOwner = ThreadOwner.replace(context);
 		Propagation.Scope label = context.propagation.label(context.hub, this.cell.id);
 		try (label) {
 			task.run();
@@ -438,6 +439,7 @@ final class Turn implements GroupedTask {
 			recover(ex);
 		}
 		finally {
+			ThreadOwner.replace(previousOwner);
 			waits.leave(before);
 		}
 	}

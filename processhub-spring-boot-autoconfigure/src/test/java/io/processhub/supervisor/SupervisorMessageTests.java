@@ -12,9 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.MessageHandlerException;
 import io.processhub.MessageSerializationException;
+import io.processhub.testing.QueueingExecutor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,6 +73,28 @@ class SupervisorMessageTests {
 		TestEnvelope third = TestEnvelope.call("c");
 		this.fixture.supervisor.deliver("p", 0, third, false);
 		assertThat(third.answer).isNotDone();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void quickHandlerRunsOnAWorkerIfTheCallerIsAProcessOfAnotherHub(boolean fromCallback) {
+		start();
+		this.fixture.ask("p", "a");
+		SupervisorFixture otherHub = new SupervisorFixture();
+		otherHub.start("caller", Recorder.class, Recorder::new);
+		TestEnvelope call = TestEnvelope.call("b");
+		Runnable deliver = () -> this.fixture.supervisor.deliver("p", 0, call, true);
+		QueueingExecutor callbacks = new QueueingExecutor();
+		otherHub.ask("caller", new Task(fromCallback
+				? () -> otherHub.supervisor.callers().beginCall().propagateTo(callbacks).execute(deliver) : deliver));
+		callbacks.runAll();
+		assertThat(call.answer).isNotDone();
+		this.fixture.run();
+		assertThat(call.answer).isCompletedWithValue(2);
+
+		TestEnvelope fromOutside = TestEnvelope.call("c");
+		this.fixture.supervisor.deliver("p", 0, fromOutside, true);
+		assertThat(fromOutside.answer).isCompletedWithValue(3);
 	}
 
 	@Test
