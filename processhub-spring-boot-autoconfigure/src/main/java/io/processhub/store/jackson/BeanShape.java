@@ -269,7 +269,6 @@ final class BeanShape {
 	private void visitProperties(Object value, Position position, Inspection inspection) {
 		for (Property property : this.visited) {
 			Position inside = position.property(property.writer().getName());
-			inspection.beginProperty(property.managedReference());
 			Object part;
 			try {
 				part = property.get(value);
@@ -280,11 +279,16 @@ final class BeanShape {
 			if (isIgnored(property) && !isKept(value, property, part, inside, inspection)) {
 				continue;
 			}
-			if (property.slot() != null) {
-				inspection.visit(property.slot(), part, inside, property.initial());
+			TypeSlot slot = property.slot();
+			if (slot == null) {
+				inspection.doubt((part != null) ? part : value, (part != null) ? inside : position, Doubt.OWN_FORM);
+			}
+			else if (property.managedReference() != null) {
+				inspection.visitManaged(property.managedReference(),
+						() -> inspection.visit(slot, part, inside, property.initial()));
 			}
 			else {
-				inspection.doubt((part != null) ? part : value, (part != null) ? inside : position, Doubt.OWN_FORM);
+				inspection.visit(slot, part, inside, property.initial());
 			}
 		}
 	}

@@ -51,10 +51,9 @@ final class Inspection {
 	private final List<Object> enclosing = new ArrayList<>();
 
 	/**
-	 * For each entry of {@link #enclosing}, the name of the managed reference that is
-	 * currently being visited, or {@code null} for another property.
+	 * The innermost managed reference that is currently being visited, if any.
 	 */
-	private final List<@Nullable String> managedReferences = new ArrayList<>();
+	private @Nullable ManagedReference managed;
 
 	/**
 	 * The number of leading entries of {@link #enclosing} that {@link #forTrial()} has
@@ -87,7 +86,6 @@ final class Inspection {
 	Inspection forTrial() {
 		Inspection trial = new Inspection(false, Warnings.NONE, this.ignored);
 		trial.enclosing.addAll(this.enclosing);
-		trial.managedReferences.addAll(this.managedReferences);
 		trial.outside = this.enclosing.size();
 		return trial;
 	}
@@ -104,20 +102,21 @@ final class Inspection {
 			}
 		}
 		this.enclosing.add(value);
-		this.managedReferences.add(null);
 	}
 
 	void close() {
 		this.enclosing.remove(this.enclosing.size() - 1);
-		this.managedReferences.remove(this.enclosing.size());
 	}
 
 	/**
-	 * Record that a property of the innermost open object is about to be visited.
-	 * @param managedReference the name in its {@code @JsonManagedReference}, if any
+	 * Visit a property of the innermost open object that has a
+	 * {@code @JsonManagedReference} with the given name.
 	 */
-	void beginProperty(@Nullable String managedReference) {
-		this.managedReferences.set(this.enclosing.size() - 1, managedReference);
+	void visitManaged(String reference, Runnable visit) {
+		ManagedReference outer = this.managed;
+		this.managed = new ManagedReference(this.enclosing.size() - 1, reference);
+		visit.run();
+		this.managed = outer;
 	}
 
 	/**
@@ -126,7 +125,7 @@ final class Inspection {
 	 */
 	boolean isManagedBy(Object parent, String reference) {
 		int index = this.enclosing.size() - 2;
-		return index >= 0 && this.enclosing.get(index) == parent && reference.equals(this.managedReferences.get(index));
+		return new ManagedReference(index, reference).equals(this.managed) && this.enclosing.get(index) == parent;
 	}
 
 	boolean isEnclosing(Object value) {
@@ -272,6 +271,15 @@ final class Inspection {
 	}
 
 	private record Doubted(Object value, Position position, Doubt doubt) {
+	}
+
+	/**
+	 * A property with a {@code @JsonManagedReference}.
+	 *
+	 * @param owner the index of its owner in {@link #enclosing}
+	 * @param name the name in the annotation
+	 */
+	private record ManagedReference(int owner, String name) {
 	}
 
 }
