@@ -35,8 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class SentExceptionTests {
 
-	private final PayloadCodec codec = HazelcastClusterCodec.create("hub", List.of("io.processhub.engine.protocol."),
-			null);
+	private final PayloadCodec codec = codec(null);
 
 	@Test
 	void fieldThatIsRefusedArrivesAsNullWithOneWarning(CapturedOutput output) {
@@ -90,8 +89,9 @@ class SentExceptionTests {
 		}
 	}
 
-	private static PayloadCodec codec(ClassLoader release) {
-		return HazelcastClusterCodec.create("hub", List.of("com.example.shop"), release);
+	private static PayloadCodec codec(@Nullable ClassLoader release) {
+		return HazelcastClusterCodec.create("hub", List.of("io.processhub.engine.protocol.", "com.example.shop"),
+				release);
 	}
 
 	private @Nullable Object send(Object detail) {
