@@ -48,6 +48,7 @@
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
 		<japicmp.version>0.27.0</japicmp.version>
 		<jmh.version>1.37</jmh.version>
+		<mutiny.version>3.3.0</mutiny.version>
 
 		<!-- Checks. Error Prone 2.42 and Checkstyle 12 are the last lines that run on JDK 17. -->
 		<checkstyle.version>12.3.1</checkstyle.version>
@@ -127,6 +128,11 @@
 				<groupId>org.openjdk.jmh</groupId>
 				<artifactId>jmh-core</artifactId>
 				<version>${jmh.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.smallrye.reactive</groupId>
+				<artifactId>mutiny</artifactId>
+				<version>${mutiny.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>org.wildfly.security</groupId>

@@ -37,6 +37,7 @@ import io.processhub.hook.HookKey;
 import io.processhub.hook.HookOperations;
 import io.processhub.hook.HookPayload;
 import io.processhub.supervisor.handler.PublisherReply;
+import io.processhub.supervisor.handler.ReactiveDependencies;
 import io.processhub.supervisor.handler.ReactiveTypes;
 import io.processhub.supervisor.handler.ReactorReply;
 
@@ -165,7 +166,10 @@ public final class HookRegistrar implements SmartInitializingSingleton, Disposab
 		Object bean = ProxyTargets.receiver(this.beanFactory.getBean(beanName), method);
 		try {
 			Object result = (method.getParameterCount() == 0) ? method.invoke(bean) : method.invoke(bean, payload);
-			if (result != null && ReactiveTypes.isReactive(result.getClass())) {
+			if (result == null) {
+				return null;
+			}
+			if (ReactiveTypes.isReactive(result.getClass())) {
 				ReactorReply.await(result);
 				return null;
 			}
@@ -173,6 +177,7 @@ public final class HookRegistrar implements SmartInitializingSingleton, Disposab
 				PublisherReply.await(publisher);
 				return null;
 			}
+			ReactiveDependencies.warnIfDiscarded(result);
 			return result;
 		}
 		catch (ReflectiveOperationException ex) {

@@ -44,7 +44,7 @@ import io.processhub.supervisor.definition.TypeNames;
 import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.handler.MethodInvokers;
 import io.processhub.supervisor.handler.OnMessageHandlers;
-import io.processhub.supervisor.handler.Publishers;
+import io.processhub.supervisor.handler.ReactiveDependencies;
 import io.processhub.supervisor.handler.ReactiveTypes;
 import io.processhub.value.StoredNames;
 
@@ -186,12 +186,9 @@ public final class HubTaskScanner {
 				!Future.class.isAssignableFrom(method.getReturnType())
 						|| CompletionStage.class.isAssignableFrom(method.getReturnType()),
 				"the hub cannot observe a plain Future; return a CompletableFuture, or wait in the method");
-		Assert.state(
-				!method.getReturnType().getName().equals("kotlinx.coroutines.flow.Flow")
-						|| ReactiveTypes.isReactive(method.getReturnType()),
-				"a task that returns a Flow needs the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
-		Assert.state(!Publishers.needsReactor(method.getReturnType()),
-				"a task that returns this reactive type needs the dependency io.projectreactor:reactor-core");
+		String dependency = ReactiveDependencies.findMissing(method.getReturnType());
+		Assert.state(dependency == null, () -> "a task that returns a %s needs the dependency %s"
+			.formatted(method.getReturnType().getSimpleName(), dependency));
 		String problem = ReactiveTypes.findSuspensionProblem(method, bean.userClass());
 		Assert.state(problem == null, () -> String.valueOf(problem));
 	}

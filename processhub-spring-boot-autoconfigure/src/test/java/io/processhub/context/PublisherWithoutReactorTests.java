@@ -7,13 +7,17 @@ package io.processhub.context;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow.Publisher;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SubmissionPublisher;
+import java.util.concurrent.atomic.AtomicInteger;
 
+import io.reactivex.rxjava3.core.Maybe;
 import io.reactivex.rxjava3.core.Single;
+import io.smallrye.mutiny.Uni;
 import org.h2.Driver;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +77,20 @@ class PublisherWithoutReactorTests {
 		MissingDependency.runWithout("reactor-", RxJavaApplication.class);
 	}
 
+	@Test
+	void taskThatReturnsAMutinyUniFailsTheStartupEvenWithoutReactiveStreams() throws Exception {
+		MissingDependency.runWithout("react", MutinyApplication.class);
+	}
+
+	@Test
+	void rxJavaValueOfAHookOrOneWayHandlerIsReportedOnce(CapturedOutput output) throws Exception {
+		MissingDependency.runWithout("reactor-", DiscardingApplication.class);
+		assertThat(output.getAll().lines().filter((line) -> line.contains("cannot subscribe")))
+			.allMatch((line) -> line.endsWith("Add the dependency io.projectreactor:reactor-core"))
+			.satisfiesExactlyInAnyOrder((line) -> assertThat(line).contains("SingleJust"),
+					(line) -> assertThat(line).contains("MaybeJust"));
+	}
+
 	private static void assertStartupNeedsReactor(Class<?> application) {
 		contextRunner().withUserConfiguration(application)
 			.run((context) -> assertThat(context).getFailure()
@@ -110,6 +128,60 @@ class PublisherWithoutReactorTests {
 		@HubTask
 		Single<String> export(Export export) {
 			return Single.fromCallable(export::toString);
+		}
+
+	}
+
+	static class MutinyApplication implements Runnable {
+
+		@Override
+		public void run() {
+			assertStartupNeedsReactor(MutinyApplication.class);
+		}
+
+		@HubTask
+		Uni<String> export(Export export) {
+			return Uni.createFrom().item(export::toString);
+		}
+
+	}
+
+	static class DiscardingApplication implements Runnable {
+
+		private static final AtomicInteger hookCalls = new AtomicInteger();
+
+		@Override
+		public void run() {
+			contextRunner().withUserConfiguration(DiscardingApplication.class, RxJavaExporter.class).run((context) -> {
+				ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
+				for (String id : List.of("first", "second")) {
+					hub.start(ProcessSpec.of(id, "exporter")).toCompletionStage().toCompletableFuture().join();
+					hub.send(id, new Export(false));
+					hub.call(id, "done?", Boolean.class, Application.TIMEOUT).join();
+				}
+				await().atMost(Application.TIMEOUT).until(() -> hookCalls.get() >= 2);
+			});
+		}
+
+		@ProcessHubHook(HookKey.POST_CHILDREN_START)
+		Maybe<String> started() {
+			hookCalls.incrementAndGet();
+			return Maybe.just("hook");
+		}
+
+	}
+
+	@HubProcess("exporter")
+	static class RxJavaExporter {
+
+		@OnMessage
+		Single<String> on(Export export) {
+			return Single.just("handler");
+		}
+
+		@OnMessage
+		boolean on(String query) {
+			return true;
 		}
 
 	}

@@ -42,7 +42,11 @@ public interface DeferredReply {
 		if (ReactiveTypes.isSingle(type) || (!call && ReactiveTypes.isReactive(type))) {
 			return ReactorReply.of(returned);
 		}
-		return (!call && returned instanceof Flow.Publisher<?> publisher) ? new PublisherReply(publisher) : null;
+		if (call) {
+			return null;
+		}
+		ReactiveDependencies.warnIfDiscarded(returned);
+		return (returned instanceof Flow.Publisher<?> publisher) ? new PublisherReply(publisher) : null;
 	}
 
 }

@@ -5,12 +5,10 @@
 
 package io.processhub.supervisor.handler;
 
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.FlowAdapters;
-import org.reactivestreams.Publisher;
 
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
@@ -47,16 +45,6 @@ public final class Publishers {
 	}
 
 	/**
-	 * Return whether a type is a reactive type to which the hub cannot subscribe, because
-	 * Reactor is missing. Without Reactor, Spring has no adapter even for the
-	 * {@code Publisher} of Reactive Streams.
-	 */
-	public static boolean needsReactor(Class<?> type) {
-		return !ReactiveTypes.REACTOR_PRESENT && REACTIVE_STREAMS && !Flow.Publisher.class.isAssignableFrom(type)
-				&& !CompletionStage.class.isAssignableFrom(type) && Adapters.isReactive(type);
-	}
-
-	/**
 	 * Convert the return value of a streaming method to a publisher.
 	 * @throws IllegalStateException if the value is {@code null} or not a stream
 	 */
@@ -90,11 +78,6 @@ public final class Publishers {
 		static boolean isStream(Class<?> type) {
 			ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(type);
 			return adapter != null && adapter.isMultiValue() && adapter.getReactiveType() == type;
-		}
-
-		static boolean isReactive(Class<?> type) {
-			return Publisher.class.isAssignableFrom(type)
-					|| ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
 		}
 
 		static Flow.Publisher<?> from(Object returned) {

@@ -55,7 +55,11 @@ public final class ReactiveTypes {
 	 * Return whether a type is a reactive type other than a {@link CompletionStage}.
 	 */
 	public static boolean isReactive(Class<?> type) {
-		return REACTOR_PRESENT && CARDINALITIES.get(type) != Cardinality.NOT_REACTIVE;
+		return REACTOR_PRESENT && hasAdapter(type);
+	}
+
+	static boolean hasAdapter(Class<?> type) {
+		return CARDINALITIES.get(type) != Cardinality.NOT_REACTIVE;
 	}
 
 	/**
@@ -107,7 +111,7 @@ public final class ReactiveTypes {
 			return null;
 		}
 		if (!COROUTINES_PRESENT) {
-			return "a suspending function needs the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor";
+			return "a suspending function needs the dependency " + ReactiveDependencies.COROUTINES;
 		}
 		Class<?> reply = replyType(method, owner).toClass();
 		return isReactive(reply) ? "a function that returns a %s must not suspend; remove the 'suspend' modifier"
