@@ -440,9 +440,8 @@ final class HubParts {
 		StreamTransport line = new StreamTransport(this.context, payloads, ports.membership(), ports.messaging(),
 				this::dispatchStreamFrame);
 		this.outlets = new Outlets(line, ports.workers(), ports.monitor(), ports.memory());
-		this.inlets = new Inlets(line, this.registry,
-				new StreamCalls(this.context, this.sender, this.synchronizer, this.sleeping, ports.continuations()),
-				ports.continuations(), ports.propagation());
+		this.inlets = new Inlets(line, this.registry, new StreamCalls(this.context, this.nodes, this.sender,
+				this.synchronizer, this.sleeping, ports.continuations()), ports.continuations(), ports.propagation());
 		this.savedStates = new StateInfoLookup(this.context, this.registry, this.nodes, this.supervisor, this.requests);
 
 		HubEngineDurability durability = settings.durability();

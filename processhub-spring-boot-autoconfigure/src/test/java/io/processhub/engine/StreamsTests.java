@@ -15,16 +15,21 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.adapter.JdkFlowAdapter;
 
+import org.springframework.util.Assert;
+
 import io.processhub.HubNotRunningException;
+import io.processhub.HubPartitionedException;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.StreamOverflowException;
 import io.processhub.annotation.Durability;
 import io.processhub.engine.protocol.MessageKind;
+import io.processhub.strategy.partition.StaticQuorum;
 import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -252,6 +257,22 @@ class StreamsTests {
 		assertThat(slow.error).isNull();
 		assertThat(slow.complete).isEqualTo(stopped);
 		assertThat(this.here.hub.contains(this.id)).isEqualTo(!stopped);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, true", "true, false", "false, true", "false, false" })
+	void streamFailsWithoutAQuorumEvenIfTheDirectoryIsUnavailable(boolean onDemand, boolean directoryAvailable) {
+		this.cluster.onDemand = onDemand ? new OnDemand("p*", null) : null;
+		this.cluster.partitionTolerance = new StaticQuorum(2, false);
+		start(Durability.NONE);
+		Watcher watcher = Watcher.of(ticker(this.here).latest());
+		tick(1);
+		this.cluster.commands = (command) -> Assert.state(directoryAvailable, "The directory is unavailable");
+		this.cluster.kill(this.there);
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(this.here.hub.isPartitioned()).isTrue();
+		assertThat(watcher.items).containsExactly(1L);
+		assertThat(watcher.error).isInstanceOf(HubPartitionedException.class);
 	}
 
 	@Test

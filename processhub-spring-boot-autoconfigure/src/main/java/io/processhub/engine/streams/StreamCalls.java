@@ -18,6 +18,7 @@ import io.processhub.engine.routing.MessageSender;
 import io.processhub.engine.routing.StreamRequest;
 import io.processhub.engine.rows.PassivatedProcesses;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.view.Nodes;
 import io.processhub.supervisor.StreamCall;
 
 /**
@@ -29,6 +30,8 @@ public final class StreamCalls {
 
 	private final HubContext context;
 
+	private final Nodes nodes;
+
 	private final MessageSender sender;
 
 	private final Synchronizer synchronizer;
@@ -37,9 +40,10 @@ public final class StreamCalls {
 
 	private final Executor executor;
 
-	public StreamCalls(HubContext context, MessageSender sender, Synchronizer synchronizer,
+	public StreamCalls(HubContext context, Nodes nodes, MessageSender sender, Synchronizer synchronizer,
 			PassivatedProcesses sleeping, Executor executor) {
 		this.context = context;
+		this.nodes = nodes;
 		this.sender = sender;
 		this.synchronizer = synchronizer;
 		this.sleeping = sleeping;
@@ -58,6 +62,11 @@ public final class StreamCalls {
 	CompletionStage<StreamOpenReply> reopen(StreamRequest request, StreamCall call) {
 		if (this.context.onDemand(request.processId()) == null) {
 			return ifRunning(request, call);
+		}
+		if (!this.nodes.cluster().quorum()) {
+			// Fail before the lookup below. The directory may be unavailable throughout
+			// the partition, and a failed lookup is retried without a limit
+			return CompletableFuture.failedStage(this.context.noQuorumException(request.processId()));
 		}
 		// Refresh the registry first, through isActive(). With a stale record, the call
 		// would go to the previous node of the process. A node of an earlier release
