@@ -7,8 +7,11 @@ package io.processhub.context;
 
 import java.lang.reflect.Field;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -20,6 +23,7 @@ import org.springframework.context.annotation.AnnotationBeanNameGenerator;
 import org.springframework.context.annotation.ConfigurationClassPostProcessor;
 import org.springframework.core.annotation.AnnotationAttributes;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 
 import io.processhub.annotation.HubProcess;
 
@@ -32,6 +36,8 @@ import io.processhub.annotation.HubProcess;
  */
 public final class HubProcessBeanNames
 		implements ApplicationContextInitializer<ConfigurableApplicationContext>, BeanPostProcessor {
+
+	private static final Log logger = LogFactory.getLog(HubProcessBeanNames.class);
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
@@ -66,6 +72,33 @@ public final class HubProcessBeanNames
 		}
 		String otherHub = hub(registry.getBeanDefinition(name));
 		return (otherHub == null || otherHub.equals(hub)) ? name : name + "@" + hub;
+	}
+
+	/**
+	 * If a bean name has the suffix, warn about each of the two beans whose type name is
+	 * its bean name. The names are left as they are, because they may have been stored.
+	 */
+	static void warnIfNamedByScanOrder(ListableBeanFactory beanFactory, String beanName, HubProcess annotation) {
+		String suffix = "@" + annotation.hub();
+		if (!beanName.endsWith(suffix) || beanName.equals(annotation.value())) {
+			return;
+		}
+		String first = beanName.substring(0, beanName.length() - suffix.length());
+		if (beanFactory.containsBeanDefinition(first)) {
+			warnIfUnnamed(beanFactory, first);
+			warnIfUnnamed(beanFactory, beanName);
+		}
+	}
+
+	private static void warnIfUnnamed(ListableBeanFactory beanFactory, String beanName) {
+		HubProcess annotation = beanFactory.findAnnotationOnBean(beanName, HubProcess.class, false);
+		if (annotation != null && !StringUtils.hasText(annotation.value())) {
+			logger.warn(("The name of the process type '%1$s' (%2$s) depends on the order of the component scan, "
+					+ "because a process bean of another hub has the same default bean name. If the order changes, "
+					+ "the hub no longer finds the type of its existing processes. "
+					+ "Keep the current name with @HubProcess(value = \"%1$s\", ...)")
+				.formatted(beanName, beanFactory.getType(beanName, false)));
+		}
 	}
 
 	private static @Nullable String hub(BeanDefinition definition) {

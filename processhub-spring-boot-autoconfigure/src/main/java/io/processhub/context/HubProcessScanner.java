@@ -110,6 +110,7 @@ public final class HubProcessScanner {
 			throw notPrototype(beanName, hub);
 		}
 		String type = StringUtils.hasText(annotation.value()) ? annotation.value() : beanName;
+		HubProcessBeanNames.warnIfNamedByScanOrder(this.beanFactory, beanName, annotation);
 		String id = resolve(annotation.id());
 		if (id != null && Ids.hasSurroundingWhitespace(id)) {
 			throw new HubConfigurationException(hub,

@@ -10,14 +10,18 @@ import java.util.Map;
 import java.util.Set;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanNameGenerator;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.ConfigurationClassPostProcessor;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
@@ -31,7 +35,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link HubProcessBeanNames}.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class HubProcessBeanNamesTests {
+
+	private static final String UNNAMED = "io.processhub.context.unnamed";
 
 	@Test
 	void hubsHaveTypesOfTheSameNameByComponentScan() {
@@ -46,6 +53,42 @@ class HubProcessBeanNamesTests {
 			assertThat(found.get("orders").types()).containsOnlyKeys("cache");
 			assertThat(found.get("devices").types()).containsOnlyKeys("cache");
 			assertThat(context.getBeanNamesForType(Caches.class)).containsExactly("caches");
+		}
+	}
+
+	@Test
+	void unnamedTypesOfTheSameNameKeepTheirNamesWithAWarning(CapturedOutput output) {
+		Map<String, HubProcesses> found = scan(OrdersFirst.class);
+		assertThat(found.get("orders").types()).containsOnlyKeys("cache");
+		assertThat(found.get("devices").types()).containsOnlyKeys("cache@devices");
+		found = scan(DevicesFirst.class);
+		assertThat(found.get("orders").types()).containsOnlyKeys("cache@orders");
+		assertThat(found.get("devices").types()).containsOnlyKeys("cache");
+		assertThat(output).containsSubsequence("orders.Cache", "@HubProcess(value = \"cache\"", "devices.Cache",
+				"@HubProcess(value = \"cache@devices\"", "devices.Cache", "@HubProcess(value = \"cache\"",
+				"orders.Cache", "@HubProcess(value = \"cache@orders\"");
+	}
+
+	@Test
+	void namedTypesOfTheSameNameCauseNoWarning(CapturedOutput output) {
+		scan(Caches.class);
+		assertThat(output).doesNotContain("order of the component scan");
+	}
+
+	@Test
+	void suffixThatIsSetInTheAnnotationIsKeptWithoutAWarning(CapturedOutput output) {
+		Map<String, HubProcesses> found = scan(PinnedCache.class, OrdersOnly.class);
+		assertThat(found.get("orders").types()).containsOnlyKeys("cache");
+		assertThat(found.get("devices").types()).containsOnlyKeys("cache@devices");
+		assertThat(output).doesNotContain("order of the component scan");
+	}
+
+	private static Map<String, HubProcesses> scan(Class<?>... sources) {
+		SpringApplication application = new SpringApplication(sources);
+		application.setWebApplicationType(WebApplicationType.NONE);
+		try (ConfigurableApplicationContext context = application.run()) {
+			return HubProcessScanner.scan(context.getBeanFactory(), Set.of("orders", "devices"), "orders",
+					Duration::parse);
 		}
 	}
 
@@ -69,6 +112,26 @@ class HubProcessBeanNamesTests {
 			assertThat(context.getBeanNamesForAnnotation(HubProcess.class)).hasSize(2)
 				.allMatch((name) -> name.startsWith("my."));
 		}
+	}
+
+	@ComponentScan({ UNNAMED + ".orders", UNNAMED + ".devices" })
+	static class OrdersFirst {
+
+	}
+
+	@ComponentScan({ UNNAMED + ".devices", UNNAMED + ".orders" })
+	static class DevicesFirst {
+
+	}
+
+	@ComponentScan(UNNAMED + ".orders")
+	static class OrdersOnly {
+
+	}
+
+	@HubProcess(value = "cache@devices", hub = "devices")
+	static class PinnedCache {
+
 	}
 
 	@Import(Registrar.class)
