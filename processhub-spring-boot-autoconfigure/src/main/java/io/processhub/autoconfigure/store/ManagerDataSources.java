@@ -14,12 +14,14 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.TransactionManager;
@@ -44,6 +46,21 @@ final class ManagerDataSources {
 			return jdbc.getDataSource();
 		}
 		return (JPA_PRESENT && manager instanceof JpaTransactionManager jpa) ? jpa.getDataSource() : null;
+	}
+
+	/**
+	 * Return an object that is identical for all managers of one pool: the data source
+	 * without Spring's proxies, or the manager itself if it has no data source.
+	 */
+	static Object poolIdentity(TransactionManager manager) {
+		Object identity = manager;
+		Object next = find(manager);
+		while (next != null) {
+			identity = next;
+			next = (next instanceof DelegatingDataSource proxy) ? proxy.getTargetDataSource()
+					: AopProxyUtils.getSingletonTarget(next);
+		}
+		return identity;
 	}
 
 	/**

@@ -21,6 +21,7 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 import io.processhub.supervisor.TaskConnections;
 import io.processhub.supervisor.TransactionListener;
@@ -46,19 +47,29 @@ final class TransactionEventForwarder implements TransactionExecutionListener {
 
 	private final IntSupplier poolSize;
 
-	private final TaskConnections taskConnections;
+	private final Supplier<TaskConnections> taskConnections;
 
 	/**
-	 * Create a forwarder.
+	 * Create a forwarder whose tasks do not share their connections with another manager.
 	 * @param poolSize supplies the size of the manager's connection pool, or 0 if it is
 	 * unknown
 	 */
 	TransactionEventForwarder(Supplier<List<TransactionListener>> hubs, TransactionalMethodInterceptor methods,
 			IntSupplier poolSize) {
+		this(hubs, methods, poolSize, () -> new TaskConnections(poolSize));
+	}
+
+	/**
+	 * Create a forwarder.
+	 * @param taskConnections supplies the share of the pool for tasks. It is called on
+	 * first use, because the manager may not have its data source yet
+	 */
+	TransactionEventForwarder(Supplier<List<TransactionListener>> hubs, TransactionalMethodInterceptor methods,
+			IntSupplier poolSize, Supplier<TaskConnections> taskConnections) {
 		this.hubs = hubs;
 		this.methods = methods;
 		this.poolSize = poolSize;
-		this.taskConnections = new TaskConnections(poolSize);
+		this.taskConnections = SingletonSupplier.of(taskConnections)::obtain;
 	}
 
 	@Override
@@ -69,7 +80,7 @@ final class TransactionEventForwarder implements TransactionExecutionListener {
 			if (size > 0) {
 				this.hubs.get().forEach((hub) -> invocation.reserveConnection(hub, size));
 			}
-			this.hubs.get().forEach((hub) -> hub.beforeConnect(invocation, this.taskConnections));
+			this.hubs.get().forEach((hub) -> hub.beforeConnect(invocation, this.taskConnections.get()));
 		}
 		publish(transaction, TransactionListener::beforeBegin);
 	}

@@ -6,7 +6,10 @@
 package io.processhub.autoconfigure.store;
 
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
 
@@ -28,6 +31,7 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.context.HubTaskScanner;
 import io.processhub.context.ManagedProcessHubs;
 import io.processhub.store.jdbc.CommitVerifier;
+import io.processhub.supervisor.TaskConnections;
 import io.processhub.supervisor.TransactionListener;
 
 /**
@@ -41,6 +45,8 @@ final class TransactionPostProcessor implements SmartInstantiationAwareBeanPostP
 			TransactionPostProcessor.class.getClassLoader());
 
 	private final TransactionalMethodInterceptor methods = new TransactionalMethodInterceptor(this::listeners);
+
+	private final Map<Object, TaskConnections> sharesByPool = Collections.synchronizedMap(new IdentityHashMap<>());
 
 	private final ListableBeanFactory beanFactory;
 
@@ -104,11 +110,18 @@ final class TransactionPostProcessor implements SmartInstantiationAwareBeanPostP
 	private void addListeners(ConfigurableTransactionManager manager) {
 		Collection<TransactionExecutionListener> existing = manager.getTransactionExecutionListeners();
 		if (!existing.contains(CommitVerifier.FIRST)) {
-			IntSupplier poolSize = JDBC_PRESENT ? ManagerDataSources.poolSize(manager, this.beanFactory) : () -> 0;
-			manager.setTransactionExecutionListeners(new Listeners(existing,
-					List.of(new TransactionEventForwarder(this::listeners, this.methods, poolSize),
-							new CommitVerifier(manager))));
+			manager.setTransactionExecutionListeners(
+					new Listeners(existing, List.of(createForwarder(manager), new CommitVerifier(manager))));
 		}
+	}
+
+	private TransactionEventForwarder createForwarder(ConfigurableTransactionManager manager) {
+		if (!JDBC_PRESENT) {
+			return new TransactionEventForwarder(this::listeners, this.methods, () -> 0);
+		}
+		IntSupplier poolSize = ManagerDataSources.poolSize(manager, this.beanFactory);
+		return new TransactionEventForwarder(this::listeners, this.methods, poolSize, () -> this.sharesByPool
+			.computeIfAbsent(ManagerDataSources.poolIdentity(manager), (pool) -> new TaskConnections(poolSize)));
 	}
 
 	private List<TransactionListener> listeners() {
