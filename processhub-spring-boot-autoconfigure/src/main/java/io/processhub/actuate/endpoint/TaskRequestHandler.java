@@ -7,6 +7,7 @@ package io.processhub.actuate.endpoint;
 
 import java.net.HttpURLConnection;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,13 @@ record TaskRequestHandler(StoreRequestHandler store) {
 		catch (IllegalStateException ex) {
 			// The hub has no message table, or has nodes that would ignore the pause
 			return EndpointResponses.error(HttpURLConnection.HTTP_CONFLICT, String.valueOf(ex.getMessage()));
+		}
+		catch (CompletionException ex) {
+			// A custom store does not support pauses
+			if (ex.getCause() instanceof IllegalStateException refusal) {
+				return EndpointResponses.error(HttpURLConnection.HTTP_CONFLICT, String.valueOf(refusal.getMessage()));
+			}
+			throw ex;
 		}
 	}
 
