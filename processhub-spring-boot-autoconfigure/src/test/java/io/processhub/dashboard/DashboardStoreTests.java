@@ -25,9 +25,11 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
+import io.processhub.TaskOperations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verifyNoInteractions;
 
 /**
@@ -89,6 +91,16 @@ class DashboardStoreTests {
 		DashboardStore store = new DashboardStore(false, Duration.ofMillis(10));
 		assertThat(Stream.generate(() -> store.change(this.hub.operations, "/drop-message", "7").orElseThrow().status())
 			.limit(5)).containsExactly(200, 404, 503, 503, 404);
+	}
+
+	@Test
+	void refusalThatArrivesThroughTheFutureIsShownWithItsRemedy() throws IOException {
+		TaskOperations task = mock();
+		given(this.hub.operations.tasks("7")).willReturn(task);
+		given(task.pause()).willReturn(CompletableFuture.failedFuture(new IllegalStateException("Implement pauses")));
+		MockHttpServletResponse response = serve(request("POST", "/pause-task"), false);
+		assertThat(response.getStatus()).isEqualTo(404);
+		assertThat(response.getContentAsString()).contains("Implement pauses");
 	}
 
 	private static MockHttpServletRequest request(String method, String path) {
