@@ -190,17 +190,19 @@ final class DashboardStore {
 		try {
 			return request.get().completeOnTimeout(timedOut, this.timeout.toMillis(), TimeUnit.MILLISECONDS).join();
 		}
-		catch (RuntimeException ex) {
-			Throwable failure = (ex instanceof CompletionException) ? ex.getCause() : ex;
-			if (failure instanceof IllegalArgumentException) {
-				return DashboardResponse.text(HttpURLConnection.HTTP_BAD_REQUEST, failure.getMessage());
-			}
-			if (failure instanceof IllegalStateException) {
-				// Respond with 404, because this exception means that the store, the
-				// message table or a feature of a custom store is missing
-				return DashboardResponse.text(HttpURLConnection.HTTP_NOT_FOUND, failure.getMessage());
-			}
-			if (failure instanceof ProcessHubException) {
+		catch (IllegalArgumentException ex) {
+			return DashboardResponse.text(HttpURLConnection.HTTP_BAD_REQUEST, ex.getMessage());
+		}
+		catch (IllegalStateException ex) {
+			// Respond with 404, because this exception means that no store is configured
+			// or that the message table does not exist
+			return DashboardResponse.text(HttpURLConnection.HTTP_NOT_FOUND, ex.getMessage());
+		}
+		catch (ProcessHubException ex) {
+			return DashboardResponse.text(HttpURLConnection.HTTP_UNAVAILABLE, ex.getMessage());
+		}
+		catch (CompletionException ex) {
+			if (ex.getCause() instanceof ProcessHubException failure) {
 				return DashboardResponse.text(HttpURLConnection.HTTP_UNAVAILABLE, failure.getMessage());
 			}
 			throw ex;

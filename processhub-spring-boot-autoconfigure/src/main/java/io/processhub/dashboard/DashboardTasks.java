@@ -8,6 +8,7 @@ package io.processhub.dashboard;
 import java.net.HttpURLConnection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 import org.springframework.boot.json.JsonWriter;
@@ -43,8 +44,17 @@ record DashboardTasks(ProcessHubs hubs, DashboardStore store) {
 
 	private DashboardResponse change(DashboardRequest request, Function<TaskOperations, CompletableFuture<Void>> action,
 			String confirmation) {
-		return this.store.await(() -> action.apply(this.hubs.get(request.hub()).tasks(request.parameter("id")))
-			.thenApply((done) -> DashboardResponse.text(HttpURLConnection.HTTP_OK, confirmation)));
+		try {
+			return this.store.await(() -> action.apply(this.hubs.get(request.hub()).tasks(request.parameter("id")))
+				.thenApply((done) -> DashboardResponse.text(HttpURLConnection.HTTP_OK, confirmation)));
+		}
+		catch (CompletionException ex) {
+			// A custom store does not support pauses
+			if (ex.getCause() instanceof IllegalStateException refusal) {
+				return DashboardResponse.text(HttpURLConnection.HTTP_CONFLICT, refusal.getMessage());
+			}
+			throw ex;
+		}
 	}
 
 }

@@ -94,12 +94,12 @@ class DashboardStoreTests {
 	}
 
 	@Test
-	void refusalThatArrivesThroughTheFutureIsShownWithItsRemedy() throws IOException {
+	void pauseThatTheStoreDoesNotSupportIsAConflictWithTheRemedy() throws IOException {
 		TaskOperations task = mock();
 		given(this.hub.operations.tasks("7")).willReturn(task);
 		given(task.pause()).willReturn(CompletableFuture.failedFuture(new IllegalStateException("Implement pauses")));
 		MockHttpServletResponse response = serve(request("POST", "/pause-task"), false);
-		assertThat(response.getStatus()).isEqualTo(404);
+		assertThat(response.getStatus()).isEqualTo(409);
 		assertThat(response.getContentAsString()).contains("Implement pauses");
 	}
 
