@@ -5,6 +5,7 @@
 
 package io.processhub.supervisor.handler;
 
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -44,7 +45,8 @@ public final class ReactiveDependencies {
 	 * the type is not reactive
 	 */
 	public static @Nullable String findMissing(Class<?> type) {
-		if (ReactiveTypes.isReactive(type) || Flow.Publisher.class.isAssignableFrom(type)) {
+		if (ReactiveTypes.isReactive(type) || Flow.Publisher.class.isAssignableFrom(type)
+				|| CompletionStage.class.isAssignableFrom(type)) {
 			return null;
 		}
 		if (isSubtype(type, "kotlinx.coroutines.flow.Flow")) {
