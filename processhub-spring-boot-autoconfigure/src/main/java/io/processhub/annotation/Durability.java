@@ -29,7 +29,7 @@ package io.processhub.annotation;
 public enum Durability {
 
 	/**
-	 * The state is lost, and the process starts without state on its next node.
+	 * The state is lost, and the process normally starts without state on its next node.
 	 */
 	NONE,
 
