@@ -184,7 +184,8 @@ class HubHazelcastConfigurationTests {
 	void ofSeveralInstancesThatWithTheNameSpringBootGivesIsUsed() {
 		HazelcastInstance other = mock(HazelcastInstance.class);
 		this.runner.withBean("other", HazelcastInstance.class, () -> other)
-			.withBean("hazelcastInstance", HazelcastInstance.class, () -> Hazelcast.newHazelcastInstance(ownConfig()))
+			.withBean("hazelcastInstance", HazelcastInstance.class, () -> Hazelcast.newHazelcastInstance(ownConfig()),
+					(definition) -> definition.setDestroyMethodName("shutdown"))
 			.withUserConfiguration(Echo.class)
 			.run((context) -> assertThat(context).hasNotFailed());
 		then(other).should(never()).getConfig();
