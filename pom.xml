@@ -32,30 +32,30 @@
 	</modules>
 
 	<properties>
-		<java.version>17</java.version>
+		<java.version>25</java.version>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 		<!-- Only the sample application can be run -->
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 
 		<!-- Libraries -->
-		<spring-boot.version>4.1.2</spring-boot.version>
+		<spring-boot.version>4.2.1</spring-boot.version>
 		<!-- What Spring Boot manages; set it on the command line to test against another one. -->
-		<hazelcast.version>5.5.0</hazelcast.version>
-		<archunit.version>1.5.0</archunit.version>
+		<hazelcast.version>5.7.0</hazelcast.version>
+		<archunit.version>1.5.1</archunit.version>
 		<bouncycastle.version>1.87</bouncycastle.version>
 		<elytron.version>2.9.4.Final</elytron.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
-		<japicmp.version>0.27.0</japicmp.version>
+		<japicmp.version>1.1.0</japicmp.version>
 		<jmh.version>1.37</jmh.version>
-		<mutiny.version>3.3.0</mutiny.version>
+		<mutiny.version>3.3.2</mutiny.version>
 
-		<!-- Checks. Error Prone 2.42 and Checkstyle 12 are the last lines that run on JDK 17. -->
-		<checkstyle.version>12.3.1</checkstyle.version>
+		<!-- Checks -->
+		<checkstyle.version>14.6.0</checkstyle.version>
 		<!-- Checkstyle takes a minute, and runs with the profiles "integration" and "all". -->
 		<checkstyle.skip>true</checkstyle.skip>
-		<error-prone.version>2.42.0</error-prone.version>
-		<nullaway.version>0.14.3</nullaway.version>
+		<error-prone.version>2.54.0</error-prone.version>
+		<nullaway.version>0.14.4</nullaway.version>
 		<pitest.version>1.30.2</pitest.version>
 		<pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
@@ -158,7 +158,7 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-compiler-plugin</artifactId>
-					<version>3.15.0</version>
+					<version>3.16.0</version>
 					<configuration>
 						<release>${java.version}</release>
 						<parameters>true</parameters>
@@ -214,7 +214,7 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-surefire-plugin</artifactId>
-					<version>3.5.6</version>
+					<version>3.7.0</version>
 					<configuration>
 						<forkCount>${test.forks}</forkCount>
 						<!-- The packages with long tests are neither first nor last. -->
@@ -239,7 +239,7 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-failsafe-plugin</artifactId>
-					<version>3.5.6</version>
+					<version>3.7.0</version>
 					<configuration>
 						<includes>
 							<include>**/*E2eTests.java</include>
@@ -268,7 +268,7 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-source-plugin</artifactId>
-					<version>3.4.0</version>
+					<version>3.5.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -278,22 +278,22 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-install-plugin</artifactId>
-					<version>3.1.4</version>
+					<version>3.2.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-deploy-plugin</artifactId>
-					<version>3.1.4</version>
+					<version>3.2.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-site-plugin</artifactId>
-					<version>3.21.0</version>
+					<version>3.22.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.codehaus.mojo</groupId>
 					<artifactId>build-helper-maven-plugin</artifactId>
-					<version>3.6.2</version>
+					<version>3.9.1</version>
 				</plugin>
 				<plugin>
 					<groupId>org.springframework.boot</groupId>
@@ -306,7 +306,7 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-enforcer-plugin</artifactId>
-				<version>3.6.3</version>
+				<version>3.8.0</version>
 				<executions>
 					<execution>
 						<id>enforce</id>
@@ -316,10 +316,10 @@
 						<configuration>
 							<rules>
 								<requireJavaVersion>
-									<version>[17,)</version>
+									<version>[25,)</version>
 								</requireJavaVersion>
 								<requireMavenVersion>
-									<version>[3.6.3,)</version>
+									<version>[3.10,)</version>
 								</requireMavenVersion>
 								<requirePluginVersions>
 									<unCheckedPluginList>org.apache.maven.plugins:maven-site-plugin</unCheckedPluginList>

@@ -16,8 +16,8 @@
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
-		<!-- The image of the container tests: anything with a "java" of 17 or newer on its path. -->
-		<sample.base-image>eclipse-temurin:17.0.16_8-jre</sample.base-image>
+		<!-- The image of the container tests: anything with a "java" of 25 or newer on its path. -->
+		<sample.base-image>eclipse-temurin:25.0.3_9-jre</sample.base-image>
 		<!-- In every profile, because the second compiler of the test JVM would take processor time from the nodes. -->
 		<test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compiler>
 	</properties>
@@ -165,6 +165,7 @@
 					<systemPropertyVariables>
 						<!-- With which the released version is built -->
 						<maven.home>${maven.home}</maven.home>
+						<sample.hazelcast>${hazelcast.version}</sample.hazelcast>
 						<sample.base-image>${sample.base-image}</sample.base-image>
 						<sample.jar>${project.build.directory}/${project.build.finalName}.jar</sample.jar>
 					</systemPropertyVariables>

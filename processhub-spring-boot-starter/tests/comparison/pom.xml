@@ -22,7 +22,7 @@
 		<checkstyle.skip>false</checkstyle.skip>
 		<spring-javaformat.validate.skip>false</spring-javaformat.validate.skip>
 
-		<db-scheduler.version>16.7.1</db-scheduler.version>
+		<db-scheduler.version>16.12.0</db-scheduler.version>
 		<dbos.version>1.1.0-m6</dbos.version>
 		<pekko.version>1.7.0</pekko.version>
 		<pekko-jdbc.version>1.1.1</pekko-jdbc.version>
@@ -158,7 +158,7 @@
 			<plugin>
 				<groupId>org.codehaus.mojo</groupId>
 				<artifactId>exec-maven-plugin</artifactId>
-				<version>3.6.4</version>
+				<version>3.8.1</version>
 				<executions>
 					<execution>
 						<id>compare</id>

@@ -18,7 +18,7 @@
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
 		<!-- What Spring Boot manages. -->
-		<kotlin.version>2.3.21</kotlin.version>
+		<kotlin.version>2.4.21</kotlin.version>
 		<!-- A daemon would outlive the build. -->
 		<kotlin.compiler.daemon>false</kotlin.compiler.daemon>
 	</properties>

@@ -48,7 +48,6 @@ class ApiComparisonTests {
 			interface T { void a(); }       | interface T { void a(); void b(); }          | T.b()
 			@interface T { int a(); }       | @interface T { int a(); int b(); }           | T.b()
 			@interface T { int a() default 1; } | @interface T { }                         | T.a()
-			@interface T { int a() default 1; } | @interface T { int a(); }                | default of T.a()
 			@interface T { int a() default 1; } | @interface T { int a() default 2; }      | default of T.a()
 			class T { public void a() { } } | class T { }                                  | T.a()
 			class T { public void a() { } } | class T { public void a(int b) { } }         | T.a()
@@ -64,6 +63,13 @@ class ApiComparisonTests {
 			""")
 	void whatBreaksProgramsIsFound(String before, String after, String name) throws IOException {
 		assertThat(compare(before, after)).extracting(Difference::name).containsExactly(name);
+	}
+
+	@Test
+	void attributeThatLosesItsDefaultIsFound() throws IOException {
+		assertThat(compare("@interface T { int a() default 1; }", "@interface T { int a(); }"))
+			.extracting(Difference::name)
+			.containsExactly("T.a()", "default of T.a()");
 	}
 
 	@ParameterizedTest

@@ -22,6 +22,8 @@ import static org.assertj.core.api.Assertions.fail;
  * The sample application of the released version, with which every later one has to work
  * together. Its jar is built once, from the history of this repository, and kept in
  * {@code ~/.cache/processhub}, or where the system property {@code sample.cache} says.
+ * The jar contains the Hazelcast version of the present build, because all nodes of a
+ * cluster must have the same minor version.
  * <p>
  * A test that asks for it is skipped where the history does not have the released commit;
  * but on a CI server, where {@code CI} is {@code true}, it fails.
@@ -48,6 +50,8 @@ final class ReleasedSample {
 				Path.of(System.getProperty("user.home"), ".cache/processhub").toString()))
 		.toAbsolutePath();
 
+	private static final String HAZELCAST = System.getProperty("sample.hazelcast");
+
 	private static final Path LOGS = Path.of(System.getProperty("sample.jar")).resolveSibling("e2e");
 
 	private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
@@ -69,7 +73,7 @@ final class ReleasedSample {
 	 * @return the sample
 	 */
 	static synchronized UnpackedSample unpacked(String commit) {
-		String name = commit.substring(0, 7);
+		String name = commit.substring(0, 7) + "-hazelcast-" + HAZELCAST;
 		Path jar = CACHE.resolve(name).resolve("processhub-sample-app.jar");
 		// The archive of classes is for one version of Java only
 		UnpackedSample sample = new UnpackedSample(jar, jar.resolveSibling("java-" + Runtime.version()));
@@ -126,7 +130,8 @@ final class ReleasedSample {
 		String home = System.getProperty("maven.home");
 		List<String> command = new ArrayList<>(List.of((home != null) ? Path.of(home, "bin", "mvn").toString() : "mvn",
 				"--batch-mode", "package", "--projects=processhub-sample-app", "--also-make", "-Dmaven.test.skip=true",
-				"-Dcheckstyle.skip=true", "-Dspring-javaformat.validate.skip=true", "-Denforcer.skip=true"));
+				"-Dcheckstyle.skip=true", "-Dspring-javaformat.validate.skip=true", "-Denforcer.skip=true",
+				"-Dhazelcast.version=" + HAZELCAST));
 		String repository = System.getProperty("localRepository");
 		if (repository != null) {
 			command.add("-Dmaven.repo.local=" + repository);

@@ -32,8 +32,8 @@ final class Sandbox {
 	private static final String DOCKERFILE = """
 			FROM %s
 			RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \\
-			    openjdk-17-jre-headless iproute2 nftables postgresql procps
-			""".formatted(System.getProperty("history.base-image", "debian:bookworm"));
+			    openjdk-25-jre-headless iproute2 nftables postgresql procps
+			""".formatted(System.getProperty("history.base-image", "debian:trixie"));
 
 	private Sandbox() {
 	}
