@@ -66,31 +66,20 @@ public final class Slot {
 	private long digest;
 
 	public SlotReply execute(SlotCommand command) {
-		if (command instanceof SlotCommand.Change change) {
-			return change(change);
-		}
-		if (command instanceof SlotCommand.Rejoin rejoin) {
-			return rejoin(rejoin);
-		}
-		if (command instanceof SlotCommand.ReadAll) {
-			return reply(List.of(), new ArrayList<>(this.records.values()));
-		}
-		if (command instanceof SlotCommand.Read read) {
-			return reply(List.of(), read(read.ids()));
-		}
-		if (command instanceof SlotCommand.ReadWithCheckpoints read) {
-			return reply(List.of(), withCheckpoints(read(read.ids()), Set.copyOf(read.starting())));
-		}
-		if (command instanceof SlotCommand.ReadRemoved query) {
-			return reply(query.incarnations()
+		return switch (command) {
+			case SlotCommand.Change change -> change(change);
+			case SlotCommand.Rejoin rejoin -> rejoin(rejoin);
+			case SlotCommand.Digest _ -> reply(List.of(), List.of());
+			case SlotCommand.ReadAll _ -> reply(List.of(), new ArrayList<>(this.records.values()));
+			case SlotCommand.Read read -> reply(List.of(), read(read.ids()));
+			case SlotCommand.ReadWithCheckpoints read ->
+				reply(List.of(), withCheckpoints(read(read.ids()), Set.copyOf(read.starting())));
+			case SlotCommand.ReadRemoved query -> reply(query.incarnations()
 				.stream()
 				.map((each) -> new Outcome(this.tombstones.contains(query.id(), each), 0, 0, null, null))
 				.toList(), List.of());
-		}
-		if (command instanceof SlotCommand.ReadOrphans orphans) {
-			return reply(List.of(), orphans(orphans.nodes()));
-		}
-		return reply(List.of(), List.of());
+			case SlotCommand.ReadOrphans orphans -> reply(List.of(), orphans(orphans.nodes()));
+		};
 	}
 
 	private SlotReply reply(List<Outcome> outcomes, List<ProcessRecord> records) {

@@ -262,7 +262,7 @@ public final class CallDeduplicationTable {
 	private static List<Long> readIds(WireReader reader) {
 		List<Long> ids = new ArrayList<>();
 		ids.add(reader.readLong());
-		reader.readAll(WireReader::readInt).forEach((distance) -> ids.add(ids.get(ids.size() - 1) + distance));
+		reader.readAll(WireReader::readInt).forEach((distance) -> ids.add(ids.getLast() + distance));
 		return ids;
 	}
 

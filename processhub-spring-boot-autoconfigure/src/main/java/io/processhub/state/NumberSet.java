@@ -60,7 +60,7 @@ record NumberSet(List<Run> runs) {
 		if (start >= end || bits == 0) {
 			return;
 		}
-		Run last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
+		Run last = runs.isEmpty() ? null : runs.getLast();
 		if (last != null && last.end() == start && last.bits() == bits) {
 			runs.set(runs.size() - 1, new Run(last.start(), end, bits));
 		}

@@ -5,9 +5,7 @@
 
 package io.processhub.work;
 
-import java.lang.reflect.Method;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Creates threads for user code. The thread that triggers their creation is an arbitrary
@@ -28,30 +26,18 @@ public final class WorkerThreads implements ThreadFactory {
 	 * Return a factory for daemon platform threads whose names have the given prefix.
 	 */
 	public static WorkerThreads platform(String prefix) {
-		AtomicInteger number = new AtomicInteger();
-		return new WorkerThreads((task) -> {
-			Thread thread = new Thread(null, task, prefix + number.incrementAndGet(), 0, false);
-			thread.setDaemon(true);
-			return thread;
-		});
+		return create(Thread.ofPlatform().daemon(), prefix);
 	}
 
 	/**
 	 * Return a factory for virtual threads whose names have the given prefix.
-	 * @throws IllegalStateException if this version of Java has no virtual threads
 	 */
 	public static WorkerThreads virtual(String prefix) {
-		try {
-			Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-			Class<?> type = Class.forName("java.lang.Thread$Builder$OfVirtual");
-			type.getMethod("name", String.class, long.class).invoke(builder, prefix, 1L);
-			type.getMethod("inheritInheritableThreadLocals", boolean.class).invoke(builder, false);
-			Method factory = type.getMethod("factory");
-			return new WorkerThreads((ThreadFactory) factory.invoke(builder));
-		}
-		catch (ReflectiveOperationException ex) {
-			throw new IllegalStateException("There are no virtual threads before Java 21", ex);
-		}
+		return create(Thread.ofVirtual(), prefix);
+	}
+
+	private static WorkerThreads create(Thread.Builder builder, String prefix) {
+		return new WorkerThreads(builder.name(prefix, 1).inheritInheritableThreadLocals(false).factory());
 	}
 
 	@Override

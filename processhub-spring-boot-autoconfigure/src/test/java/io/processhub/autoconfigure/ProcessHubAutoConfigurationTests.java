@@ -13,8 +13,6 @@ import java.util.concurrent.Executor;
 
 import com.hazelcast.core.HazelcastInstance;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -471,7 +469,6 @@ class ProcessHubAutoConfigurationTests {
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void workersAreVirtualThreadsWhereTheApplicationTurnsThemOn() {
 		this.runner.withPropertyValues("spring.threads.virtual.enabled=true").run((context) -> {
 			HubExecutors executors = context.getBean(HubExecutors.class);

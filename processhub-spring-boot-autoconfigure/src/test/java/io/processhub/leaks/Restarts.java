@@ -81,7 +81,6 @@ final class Restarts {
 	}
 
 	private String left(Set<String> before) throws InterruptedException {
-		forgetLastRecord();
 		long deadline = System.nanoTime() + PATIENCE.toNanos();
 		String left;
 		do {
@@ -94,17 +93,6 @@ final class Restarts {
 		}
 		while (!left.isEmpty() && System.nanoTime() < deadline);
 		return left;
-	}
-
-	/**
-	 * JDK 17 itself holds on to the type of the component that generated code of a record
-	 * was last made for, in {@code java.lang.runtime.ObjectMethods}.
-	 */
-	private static void forgetLastRecord() {
-		Last last = new Last(new StringBuilder());
-		if (!last.equals(new Last(last.component())) || last.hashCode() != new Last(last.component()).hashCode()) {
-			throw new IllegalStateException("Records are not equal");
-		}
 	}
 
 	/**
@@ -135,10 +123,6 @@ final class Restarts {
 		catch (ReflectiveOperationException ex) {
 			throw new IllegalStateException(ex);
 		}
-	}
-
-	private record Last(StringBuilder component) {
-
 	}
 
 }

@@ -21,7 +21,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link VirtualWorkerPool}. A queue stands in for the carrier threads, so that
- * the tests also run on Java 17.
+ * the tests decide when a carrier is available.
  */
 class VirtualWorkerPoolTests {
 

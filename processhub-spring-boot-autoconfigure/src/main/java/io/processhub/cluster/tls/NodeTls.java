@@ -192,9 +192,7 @@ public final class NodeTls {
 	public static String reason(Throwable failure) {
 		String message = ErrorText.message(failure);
 		String root = ErrorText.message(NestedExceptionUtils.getMostSpecificCause(failure));
-		// A client that cancels before it has the keys sends its alert of two bytes
-		// unencrypted, which JDK 17 tries to decrypt and JDK 25 recognizes
-		if (root.contains("AEAD cipher fragment (2)") || root.contains("Alert: user_canceled")) {
+		if (root.contains("Alert: user_canceled")) {
 			return "the peer has cancelled the handshake, probably after a timeout because a node is overloaded or was suspended";
 		}
 		// Remove control characters before the text is logged, because it can contain

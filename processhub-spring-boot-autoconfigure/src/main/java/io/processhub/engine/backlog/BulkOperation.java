@@ -89,7 +89,7 @@ final class BulkOperation {
 				this.selection = this.selection.plus(SelectionDigest.of(message.id()));
 			});
 		if (page.size() == CauseCounter.PAGE && this.selection.count() < limit) {
-			this.position = ScanPosition.after(page.get(page.size() - 1));
+			this.position = ScanPosition.after(page.getLast());
 		}
 		else if (confirmed != null && !confirmed.equals(this.selection.withSummary(confirmed.summary()))) {
 			end(Status.REFUSED,
@@ -118,7 +118,7 @@ final class BulkOperation {
 			end(Status.COMPLETED, null);
 		}
 		else {
-			this.position = ScanPosition.after(limited ? batch.get(batch.size() - 1) : page.get(BATCH - 1));
+			this.position = ScanPosition.after(limited ? batch.getLast() : page.get(BATCH - 1));
 		}
 	}
 

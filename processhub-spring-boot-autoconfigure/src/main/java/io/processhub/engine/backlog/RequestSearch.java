@@ -120,7 +120,7 @@ final class RequestSearch {
 			// a high id
 			List<MessageInfo> next = list(from.at(middle), 8);
 			if (!next.isEmpty() && next.stream().allMatch((row) -> row.sentAt().isBefore(time))) {
-				low = next.get(next.size() - 1).id();
+				low = next.getLast().id();
 			}
 			else {
 				high = middle;

@@ -86,7 +86,7 @@ final class BatchDelivery {
 	}
 
 	private CompletionStage<Boolean> deliverRecorded(List<StoredMessage> batch, Map<Long, RunRecord> records) {
-		long last = batch.get(batch.size() - 1).id();
+		long last = batch.getLast().id();
 		CompletableFuture<Boolean> finished = new CompletableFuture<>();
 		RecordedRun recorded = new RecordedRun(this.lostRuns, last, LostRuns.MAX_RUNS, finished);
 		this.run = recorded;

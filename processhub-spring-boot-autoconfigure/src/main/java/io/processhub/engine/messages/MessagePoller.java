@@ -136,7 +136,7 @@ public final class MessagePoller {
 	private CompletionStage<Void> sweep(int pages) {
 		return this.table.query((store, hub) -> store.heads(hub, this.sweepCursor, PAGE)).thenCompose((waiting) -> {
 			this.quiet = waiting.items().isEmpty();
-			this.sweepCursor = waiting.more() ? waiting.items().get(waiting.items().size() - 1).processId() : "";
+			this.sweepCursor = waiting.more() ? waiting.items().getLast().processId() : "";
 			return notifyRecipients(waiting).thenCompose((given) -> (waiting.more() && pages > 1) ? sweep(pages - 1)
 					: CompletableFuture.completedStage(null));
 		});

@@ -161,7 +161,7 @@ public final class ParkedRequests {
 		missing.removeAll(this.processes.runningEpochs(this.hub, ids).keySet());
 		this.processes.asleep(this.hub, ids).forEach((row) -> missing.remove(row.id()));
 		onRemoved(missing);
-		return Optional.of(queues.get(queues.size() - 1));
+		return Optional.of(queues.getLast());
 	}
 
 	void onDue(String queue) {

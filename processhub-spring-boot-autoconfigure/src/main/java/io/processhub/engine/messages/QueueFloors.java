@@ -99,7 +99,7 @@ final class QueueFloors {
 		}
 		this.tasksSinceRefresh = 0;
 		this.refreshedAt = this.context.now();
-		this.recentId = read.get(read.size() - 1).id();
+		this.recentId = read.getLast().id();
 		return true;
 	}
 

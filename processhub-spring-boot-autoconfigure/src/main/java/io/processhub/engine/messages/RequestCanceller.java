@@ -69,7 +69,7 @@ final class RequestCanceller {
 			if (!batch.isEmpty() && apply(hub, batch)) {
 				return true;
 			}
-			this.cursor = (waiting.more() && !batch.isEmpty()) ? batch.get(batch.size() - 1).id() : 0;
+			this.cursor = (waiting.more() && !batch.isEmpty()) ? batch.getLast().id() : 0;
 			return this.cursor != 0;
 		}).thenAccept((more) -> {
 			if (more && !this.table.isClosed()) {

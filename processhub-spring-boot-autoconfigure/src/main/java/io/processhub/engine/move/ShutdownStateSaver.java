@@ -219,8 +219,7 @@ public final class ShutdownStateSaver {
 			if (!ids.isEmpty()) {
 				this.batches.add(stopAndSave(ids).toCompletableFuture());
 			}
-			CompletionStage<?> awaited = retries ? new CompletableFuture<>()
-					: this.batches.get(this.batches.size() - 1);
+			CompletionStage<?> awaited = retries ? new CompletableFuture<>() : this.batches.getLast();
 			HubContext context = ShutdownStateSaver.this.context;
 			TimeLimit.withTimeout(context, awaited, POLL_INTERVAL, () -> null)
 				.thenRunAsync(this::step, context.background())

@@ -28,7 +28,7 @@ import io.processhub.wire.WireWriter;
 record HolderSet(long term, String type, List<String> holders, List<Long> incarnations, long epoch) {
 
 	long lastIncarnation() {
-		return this.incarnations.get(this.incarnations.size() - 1);
+		return this.incarnations.getLast();
 	}
 
 	void writeTo(WireWriter writer) {

@@ -101,7 +101,7 @@ public final class Reprojection {
 				this.scanned.complete(null);
 			}
 			else {
-				scan(type, projection, page.get(page.size() - 1).id());
+				scan(type, projection, page.getLast().id());
 			}
 		}, this.rows.executor()).whenComplete((done, failure) -> {
 			if (failure != null) {

@@ -218,7 +218,7 @@ final class Inlet implements BufferedSubscription.Source {
 			if (complete) {
 				this.retries = 0;
 				this.received += items.items().size();
-				this.lastItem = items.items().isEmpty() ? this.lastItem : items.items().get(items.items().size() - 1);
+				this.lastItem = items.items().isEmpty() ? this.lastItem : items.items().getLast();
 				this.delivery.add(items.items());
 			}
 		}

@@ -105,7 +105,7 @@ final class Inspection {
 	}
 
 	void close() {
-		this.enclosing.remove(this.enclosing.size() - 1);
+		this.enclosing.removeLast();
 	}
 
 	/**

@@ -130,7 +130,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 			insert(hub, messages, UncertainCommitException::new);
 			return;
 		}
-		CommitReceipt receipt = new CommitReceipt(messages.get(messages.size() - 1).sentAt());
+		CommitReceipt receipt = new CommitReceipt(messages.getLast().sentAt());
 		insert(hub, Stream.concat(messages.stream(), Stream.of(receipt.row())).toList(),
 				(failure) -> new UncertainCommitException(failure, () -> wasCommitted(hub, receipt)));
 	}

@@ -111,7 +111,7 @@ final class RemovedRows {
 			rows = find(old, from, wakeAtOf(until), hub, until);
 			int deleted = change("DELETE FROM " + this.table, hub, rows, List.of());
 			// Skip the last removal time if the same locked rows would be found again
-			from = rows.isEmpty() ? from : wakeAtOf(rows.get(rows.size() - 1).removedAt()) + ((deleted == 0) ? 1 : 0);
+			from = rows.isEmpty() ? from : wakeAtOf(rows.getLast().removedAt()) + ((deleted == 0) ? 1 : 0);
 		}
 		while (rows.size() == BATCH_SIZE);
 	}

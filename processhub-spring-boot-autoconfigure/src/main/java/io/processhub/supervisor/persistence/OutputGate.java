@@ -257,7 +257,7 @@ final class OutputGate {
 	}
 
 	private static @Nullable MessageOutput last(List<MessageOutput> outputs) {
-		return outputs.isEmpty() ? null : outputs.get(outputs.size() - 1);
+		return outputs.isEmpty() ? null : outputs.getLast();
 	}
 
 	List<MessageOutput> buffered() {

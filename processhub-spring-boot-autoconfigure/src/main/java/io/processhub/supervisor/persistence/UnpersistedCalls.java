@@ -40,7 +40,7 @@ final class UnpersistedCalls {
 
 	void undo(CallDeduplicationTable calls) {
 		while (!this.changes.isEmpty()) {
-			Change change = this.changes.remove(this.changes.size() - 1);
+			Change change = this.changes.removeLast();
 			if (change.previous() != null) {
 				calls.add(change.callId(), change.previous(), Integer.MAX_VALUE);
 			}

@@ -15,8 +15,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 import io.processhub.test.ManualTime;
 import io.processhub.work.GroupedTask;
@@ -52,7 +50,6 @@ class HubExecutorsTests {
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void computingTasksAndBackgroundProcessesLeaveTheCarriersFree() {
 		try (HubExecutors executors = HubExecutors.virtualThreads(1, new ManualTime())) {
 			Executor application = (task) -> WorkerThreads.virtual("request-").newThread(task).start();
@@ -62,7 +59,6 @@ class HubExecutorsTests {
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void handlersAndCallbacksRunWhileAnotherTypeComputesOnAllCarriers() {
 		try (SystemHubScheduler scheduler = new SystemHubScheduler();
 				HubExecutors executors = HubExecutors.virtualThreads(1, scheduler)) {

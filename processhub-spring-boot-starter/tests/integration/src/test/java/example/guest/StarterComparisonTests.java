@@ -102,10 +102,8 @@ class StarterComparisonTests {
 				"-XX:TieredStopAtLevel=1", "-Dio.netty.machineId=02:00:00:00:00:01", "-cp", classpath,
 				ShopApplication.class.getName(), description.toString(), "--server.address=127.0.0.1",
 				"--server.port=0", "--logging.pattern.console=%level %logger: %msg%n");
-		if (Runtime.version().feature() >= 24) {
-			// The deployment guide names this option for Hazelcast's use of Unsafe
-			builder.command().add(1, "--sun-misc-unsafe-memory-access=allow");
-		}
+		// The deployment guide names this option for Hazelcast's use of Unsafe
+		builder.command().add(1, "--sun-misc-unsafe-memory-access=allow");
 		builder.command().addAll(List.of(arguments));
 		Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
 		try {

@@ -17,11 +17,11 @@ import org.apache.commons.logging.LogFactory;
  * Prevents Hazelcast from starting a new thread for each operation on machines with one
  * or two processors.
  * <p>
- * Since 5.7, Hazelcast uses the default executor of {@code CompletableFuture} for each
- * operation that returns an object. That is normally the common pool. If the common pool
- * has only one thread, the JDK starts a new thread for each task instead. The partition
- * thread has to wait for that start, which is slow on a busy machine. This class installs
- * a pool that reuses its threads.
+ * Since 5.7, Hazelcast uses its default executor for callbacks for each operation that
+ * returns an object. That is normally the common pool. If the common pool has only one
+ * thread, Hazelcast starts a new thread for each task instead. The partition thread has
+ * to wait for that start, which is slow on a busy machine. This class installs a pool
+ * that reuses its threads.
  */
 final class CompletionThreads {
 

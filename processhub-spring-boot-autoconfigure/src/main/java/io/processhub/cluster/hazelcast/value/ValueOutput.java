@@ -88,7 +88,7 @@ final class ValueOutput {
 			parts.run();
 		}
 		finally {
-			this.enclosing.remove(this.enclosing.size() - 1);
+			this.enclosing.removeLast();
 		}
 	}
 
