@@ -8,6 +8,7 @@ package io.processhub.autoconfigure.store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import javax.sql.DataSource;
 
@@ -97,6 +98,10 @@ class TaskConnectionSharesTests {
 
 	private ManagedHub createHub() {
 		ManagedHub hub = mock();
+		given(hub.start()).willReturn(CompletableFuture.completedFuture(null));
+		given(hub.takeProcesses()).willReturn(CompletableFuture.completedFuture(null));
+		given(hub.stepAside()).willReturn(CompletableFuture.completedFuture(null));
+		given(hub.stop()).willReturn(CompletableFuture.completedFuture(null));
 		given(hub.transactions()).willReturn(new TransactionListener() {
 
 			@Override
