@@ -10,10 +10,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.logging.Level;
 import java.util.regex.Pattern;
 
+import com.hazelcast.config.Config;
+import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceAware;
+import com.hazelcast.core.LifecycleEvent;
+import com.hazelcast.core.LifecycleListener;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +37,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterMember;
 import io.processhub.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,6 +87,13 @@ class ClusterVersionTests {
 	}
 
 	@Test
+	void rejectionBetweenTwoRoundsOfTheJoinNamesTheAddressOfTheCluster(CapturedOutput output) {
+		assertThatThrownBy(() -> OtherHazelcast.run(CLUSTER_NAME, PORT, LateRejection.class))
+			.hasRootCauseInstanceOf(IllegalStateException.class);
+		assertThat(output).contains("the cluster '%s' at 127.0.0.1:%d has Hazelcast".formatted(CLUSTER_NAME, PORT));
+	}
+
+	@Test
 	void instanceOfTheApplicationSaysWhereToLook(CapturedOutput output) {
 		assertThatThrownBy(() -> OtherHazelcast.run(CLUSTER_NAME, PORT, OwnInstance.class))
 			.hasRootCauseInstanceOf(IllegalStateException.class);
@@ -120,6 +135,10 @@ class ClusterVersionTests {
 		}
 	}
 
+	private static Config config(ProcessHubProperties properties) {
+		return HazelcastClusterConfig.create(ClusterSettingsMapper.map(properties.cluster(), null, List.of(), null));
+	}
+
 	private static String minor(String version) {
 		return version.substring(0, version.lastIndexOf('.'));
 	}
@@ -129,8 +148,40 @@ class ClusterVersionTests {
 
 		@Bean(destroyMethod = "shutdown")
 		HazelcastInstance own(ProcessHubProperties properties) {
-			return Hazelcast.newHazelcastInstance(HazelcastClusterConfig
-				.create(ClusterSettingsMapper.map(properties.cluster(), null, List.of(), null)));
+			return Hazelcast.newHazelcastInstance(config(properties));
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class LateRejection {
+
+		@Bean(destroyMethod = "shutdown")
+		HazelcastInstance member(ProcessHubProperties properties) {
+			return HazelcastClusterMember
+				.start(config(properties).addListenerConfig(new ListenerConfig(new MasterAddressReset())), null, () -> {
+				});
+		}
+
+	}
+
+	/**
+	 * Clears the address of the master just before Hazelcast logs the reason for a
+	 * rejection. Hazelcast's joiner does the same after each round of five seconds.
+	 */
+	private static final class MasterAddressReset implements HazelcastInstanceAware, LifecycleListener {
+
+		@Override
+		public void setHazelcastInstance(HazelcastInstance instance) {
+			instance.getLoggingService().addLogListener(Level.SEVERE, (event) -> {
+				if (event.getLogRecord().getMessage().contains("Before join check failed")) {
+					((ClusterServiceImpl) instance.getCluster()).setMasterAddressToJoin(null);
+				}
+			});
+		}
+
+		@Override
+		public void stateChanged(LifecycleEvent event) {
 		}
 
 	}

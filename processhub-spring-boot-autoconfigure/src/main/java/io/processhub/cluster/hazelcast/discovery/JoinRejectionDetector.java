@@ -17,9 +17,10 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
-import com.hazelcast.internal.cluster.ClusterService;
 import com.hazelcast.logging.LogEvent;
 import com.hazelcast.logging.LogListener;
+import com.hazelcast.spi.impl.operationexecutor.impl.GenericOperationThread;
+import com.hazelcast.spi.impl.operationservice.Operation;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.hazelcast.MemberAddresses;
@@ -94,23 +95,28 @@ public final class JoinRejectionDetector implements HazelcastInstanceAware, Life
 		}
 	}
 
-	// Synchronized because several threads log the rejection, and this method needs the
-	// address of the master. Hazelcast clears that address as soon as one of these
-	// threads returns from logging.
+	// Synchronized because several threads can log a rejection at once
 	@Override
 	public synchronized void log(LogEvent logEvent) {
 		Matcher matcher = VERSIONS.matcher(String.valueOf(logEvent.getLogRecord().getMessage()));
 		HazelcastInstance current = this.instance;
 		if (this.versions == null && current != null && matcher.find()) {
-			this.versions = new Versions(current.getConfig().getClusterName(), master(current), matcher.group(1),
+			this.versions = new Versions(current.getConfig().getClusterName(), rejectingMember(), matcher.group(1),
 					matcher.group(2));
 			this.listener.run();
 		}
 	}
 
-	private static @Nullable String master(HazelcastInstance instance) {
-		Address master = (instance.getCluster() instanceof ClusterService service) ? service.getMasterAddress() : null;
-		return (master != null) ? MemberAddresses.format(master) : null;
+	/**
+	 * Return the sender of the operation that is logging the rejection on the current
+	 * thread. The member's own record of the master is unreliable here, because the
+	 * joiner clears that address after each round of join requests.
+	 */
+	private static @Nullable String rejectingMember() {
+		Address sender = (Thread.currentThread() instanceof GenericOperationThread thread
+				&& thread.operationRunner(Operation.GENERIC_PARTITION_ID).currentTask() instanceof Operation rejection)
+						? rejection.getCallerAddress() : null;
+		return (sender != null) ? MemberAddresses.format(sender) : null;
 	}
 
 	private record Versions(String clusterName, @Nullable String address, String member, String cluster) {
