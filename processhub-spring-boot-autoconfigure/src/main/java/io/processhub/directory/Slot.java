@@ -133,7 +133,10 @@ public final class Slot {
 		}
 		List<Outcome> outcomes = new ArrayList<>(change.operations().size());
 		for (SlotOperation operation : change.operations()) {
-			outcomes.add(apply(operation, this.records.get(operation.id())));
+			ProcessRecord current = this.records.get(operation.id());
+			boolean removed = change.refuseRemoved() && operation instanceof SlotOperation.Claim claim
+					&& this.tombstones.contains(claim.id(), claim.token());
+			outcomes.add(removed ? refused(current) : apply(operation, current));
 		}
 		return reply(outcomes, List.of());
 	}

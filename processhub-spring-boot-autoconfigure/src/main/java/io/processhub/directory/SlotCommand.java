@@ -50,14 +50,19 @@ public sealed interface SlotCommand {
 	 * @param memberId the member id that the sender had when it loaded the directory, or
 	 * an empty string to skip the membership check
 	 * @param operations the operations
+	 * @param refuseRemoved whether a {@linkplain SlotOperation.Claim claim} fails if its
+	 * request has already created a process that has been removed. A member with protocol
+	 * version 9 ignores this flag, so the flag must not be set while such a member can
+	 * hold a copy of the slot
 	 */
-	record Change(long knownRevision, String memberId, List<SlotOperation> operations) implements SlotCommand {
+	record Change(long knownRevision, String memberId, List<SlotOperation> operations,
+			boolean refuseRemoved) implements SlotCommand {
 
 		/**
 		 * Create a change that skips the membership check.
 		 */
 		public Change(long knownRevision, List<SlotOperation> operations) {
-			this(knownRevision, "", operations);
+			this(knownRevision, "", operations, false);
 		}
 
 		@Override
@@ -70,6 +75,9 @@ public sealed interface SlotCommand {
 			WireWriter writer = new WireWriter(32 + 64 * this.operations.size()).writeByte(0)
 				.writeLong(this.knownRevision);
 			writer.writeString(this.memberId).writeAll(this.operations, (to, operation) -> operation.writeTo(to));
+			if (this.refuseRemoved) {
+				writer.writeBoolean(true);
+			}
 			return writer.toByteArray();
 		}
 
@@ -227,7 +235,7 @@ public sealed interface SlotCommand {
 		int kind = reader.readByte();
 		return switch (kind) {
 			case 0 -> new Change(WireFields.readRevision(reader), reader.readString(),
-					reader.readAll(SlotOperation::readFrom));
+					reader.readAll(SlotOperation::readFrom), reader.remaining() > 0 && reader.readBoolean());
 			case 1 -> new Digest();
 			case 2 -> new ReadAll();
 			case 3 -> readRecordQuery(reader);

@@ -32,7 +32,9 @@ public sealed interface SlotOperation {
 	/**
 	 * Create the record of a new process. Succeeds if the id has no record, or if the
 	 * existing record belongs to a permanently failed process. Fails if the request was
-	 * {@linkplain MarkRemoved#superseded superseded} by a process that has been stopped.
+	 * {@linkplain MarkRemoved#superseded superseded} by a process that has been stopped,
+	 * or if the {@linkplain SlotCommand.Change#refuseRemoved() command} refuses requests
+	 * whose process has been removed.
 	 *
 	 * @param spec the spec of the process
 	 * @param node the node that the process is assigned to

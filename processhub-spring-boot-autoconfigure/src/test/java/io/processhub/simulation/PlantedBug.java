@@ -634,8 +634,10 @@ enum PlantedBug {
 		}
 
 		SlotCommand rewrite(SlotCommand command) {
-			return (command instanceof SlotCommand.Change change) ? new SlotCommand.Change(change.knownRevision(),
-					change.memberId(), change.operations().stream().map(this.operations).toList()) : command;
+			return (command instanceof SlotCommand.Change change)
+					? new SlotCommand.Change(change.knownRevision(), change.memberId(),
+							change.operations().stream().map(this.operations).toList(), change.refuseRemoved())
+					: command;
 		}
 
 		private SlotReply rewrite(SlotCommand command, SlotReply reply) {

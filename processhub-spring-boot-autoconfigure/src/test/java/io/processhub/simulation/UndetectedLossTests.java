@@ -315,7 +315,7 @@ class UndetectedLossTests {
 	}
 
 	private void execute(SlotOperation... operations) {
-		copies().forEach((slot) -> slot.execute(new SlotCommand.Change(0, "", List.of(operations))));
+		copies().forEach((slot) -> slot.execute(new SlotCommand.Change(0, List.of(operations))));
 	}
 
 	private List<Slot> copies() {

@@ -33,6 +33,7 @@ import io.processhub.engine.lifecycle.StartOutcome.Failed;
 import io.processhub.engine.lifecycle.StartOutcome.Started;
 import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.protocol.FailureCode;
+import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.rows.StoredProcesses;
@@ -179,7 +180,8 @@ public final class LocalStart {
 		BusyIds.Marks marks = this.busy.markEach(ids);
 		CompletionStage<Map<String, DirectoryClient.RecordReply>> claimed = this.synchronizer
 			.restorations(claims.stream().map(SlotOperation::id).toList())
-			.thenCompose((restorations) -> this.directory.change(withKnownRecords(claims, restorations)));
+			.thenCompose((restorations) -> this.directory.claim(withKnownRecords(claims, restorations),
+					this.nodes.cluster().protocol() >= Protocol.REMOVED_CLAIMS));
 		CompletionStage<Map<String, StartOutcome>> ended = claimed
 			.thenCompose((replies) -> run(request, conditional, replies, marks, deadline))
 			.whenComplete((result, failure) -> marks.releaseAll());
@@ -198,8 +200,9 @@ public final class LocalStart {
 
 	/**
 	 * Check whether an earlier attempt of a request has started a process that has been
-	 * stopped since. A retry must not bring that process back. The directory cannot
-	 * refuse the claim, because its backups on older nodes would accept the same command.
+	 * stopped since. A retry must not bring that process back. The directory refuses such
+	 * a claim too, but not while the cluster has older nodes, and not if the slot has
+	 * lost or evicted the tombstone.
 	 * @return the outcome of the retry, or {@code null} if this node knows of no such
 	 * stop
 	 */
@@ -251,11 +254,15 @@ public final class LocalStart {
 								reply.outcome().revision(), ProcessState.RUNNING, 0, request.token(),
 								reply.outcome().handover()));
 			}
-			else if (current != null && current.incarnation() != request.token() && mayBeAbandoned(current)) {
+			else if (current == null || current.state() == ProcessState.FAILED) {
+				// Only a tombstone prevents the claim of an id that has no live process
+				outcomes.put(spec.id(), new Failed(this.startErrors.stopped(spec)));
+			}
+			else if (current.incarnation() != request.token() && mayBeAbandoned(current)) {
 				outcomes.putAll(this.startErrors.fail(List.of(spec), Reason.UNAVAILABLE,
 						"A durable message is starting this process; retry the start"));
 			}
-			else if (current != null) {
+			else {
 				this.registry.apply(RegistryChange.of(current));
 				if (!request.activating() && isBeingActivated(current)) {
 					outcomes.putAll(this.startErrors.fail(List.of(spec), Reason.UNAVAILABLE,

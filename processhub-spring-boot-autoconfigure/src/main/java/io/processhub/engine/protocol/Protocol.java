@@ -95,6 +95,12 @@ public final class Protocol {
 	 */
 	public static final int SUPERSEDED_STARTS = 10;
 
+	/**
+	 * The first protocol version in which a slot and its backups refuse the claim of a
+	 * request whose process has been removed.
+	 */
+	public static final int REMOVED_CLAIMS = 10;
+
 	private Protocol() {
 	}
 

@@ -8,8 +8,8 @@
  * <p>
  * All nodes use the highest {@code Protocol} version that every node of the hub supports.
  * Release {@code 841127b0} supports version {@code 9}. Version {@code 10} adds partial
- * replies, the operations on failed reminders, grants and pauses of tasks, and the repair
- * of the directory for a joining node.
+ * replies, the operations on failed reminders, grants and pauses of tasks, the repair of
+ * the directory for a joining node, and claims that respect tombstones.
  * <p>
  * The versions below {@code Protocol.OLDEST} are <em>retired</em>. A hub fails to start
  * if it finds a node with a retired version. If such a node joins later, the nodes treat
