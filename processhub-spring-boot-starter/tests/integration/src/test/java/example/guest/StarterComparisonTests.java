@@ -97,13 +97,12 @@ class StarterComparisonTests {
 		Path description = Files.createTempFile(directory, "description", ".txt");
 		Path log = Files.createTempFile(directory, "output", ".log");
 		// Without a machine id, Netty warns on a machine that has only a loopback
-		// interface
+		// interface. The deployment guide names the option for Hazelcast's use of Unsafe
 		ProcessBuilder builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-XX:TieredStopAtLevel=1", "-Dio.netty.machineId=02:00:00:00:00:01", "-cp", classpath,
-				ShopApplication.class.getName(), description.toString(), "--server.address=127.0.0.1",
-				"--server.port=0", "--logging.pattern.console=%level %logger: %msg%n");
-		// The deployment guide names this option for Hazelcast's use of Unsafe
-		builder.command().add(1, "--sun-misc-unsafe-memory-access=allow");
+				"-XX:TieredStopAtLevel=1", "--sun-misc-unsafe-memory-access=allow",
+				"-Dio.netty.machineId=02:00:00:00:00:01", "-cp", classpath, ShopApplication.class.getName(),
+				description.toString(), "--server.address=127.0.0.1", "--server.port=0",
+				"--logging.pattern.console=%level %logger: %msg%n");
 		builder.command().addAll(List.of(arguments));
 		Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
 		try {
