@@ -52,10 +52,9 @@ final class HungWorkers {
 		return new Sample(tasks, cpuTime, hung);
 	}
 
-	@SuppressWarnings("deprecation") // Thread.threadId() requires Java 19
 	static long cpuTime(Thread thread) {
 		ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-		return threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.getId()) : 0;
+		return threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.threadId()) : 0;
 	}
 
 	private record Sample(int tasks, long cpuTime, boolean hung) {
