@@ -52,8 +52,8 @@ public sealed interface SlotCommand {
 	 * @param operations the operations
 	 * @param refuseRemoved whether a {@linkplain SlotOperation.Claim claim} fails if its
 	 * request has already created a process that has been removed. A member with protocol
-	 * version 9 ignores this flag, so the flag must not be set while such a member can
-	 * hold a copy of the slot
+	 * version 9 ignores this flag, and its copy of the slot would then diverge. Set the
+	 * flag only if the hub has no such node
 	 */
 	record Change(long knownRevision, String memberId, List<SlotOperation> operations,
 			boolean refuseRemoved) implements SlotCommand {
