@@ -29,8 +29,8 @@ import org.springframework.util.unit.DataSize;
  * started, or once the application is ready. Until then it can start and call processes
  * on other nodes.
  * @param readinessFollowsQuorum Whether the readiness probe of the application fails
- * while a hub has no quorum. Applies unless the application configures the readiness
- * group or disables the health indicator of the hubs.
+ * while a hub has no quorum. Applies unless the application chooses the members of the
+ * readiness group or disables the health indicator of the hubs.
  * @param showStates Whether the actuator endpoint and the dashboard show the state,
  * result and journal contents of stored processes, including any user data, to everyone
  * who can access them.

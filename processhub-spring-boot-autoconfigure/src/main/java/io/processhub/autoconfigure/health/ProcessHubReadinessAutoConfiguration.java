@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Bean;
 /**
  * Auto-configuration that adds the hubs to the {@code readiness} health group, so that
  * the readiness probe fails while a hub has no quorum. The group is left unchanged if the
- * application configures it explicitly.
+ * application chooses its members.
  *
  * @since 0.1.0
  */
@@ -36,8 +36,9 @@ public final class ProcessHubReadinessAutoConfiguration {
 
 	@Bean
 	HealthEndpointGroupsPostProcessor processHubReadinessPostProcessor(HealthEndpointProperties properties) {
-		return (groups) -> properties.getGroup().containsKey(ReadinessGroups.READINESS) ? groups
-				: new ReadinessGroups(groups);
+		HealthEndpointProperties.Group group = properties.getGroup().get(ReadinessGroups.READINESS);
+		boolean explicitMembers = group != null && (group.getInclude() != null || group.getExclude() != null);
+		return (groups) -> explicitMembers ? groups : new ReadinessGroups(groups);
 	}
 
 }

@@ -8,6 +8,8 @@ package io.processhub.autoconfigure.health;
 import java.util.Set;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.actuate.endpoint.web.AdditionalPathsMapper;
 import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
@@ -82,6 +84,19 @@ class ProcessHubReadinessAutoConfigurationTests {
 			.run((context) -> assertThat(isReadinessMember(context.getBean(HealthEndpointGroups.class))).isFalse());
 		this.runner.withPropertyValues("management.endpoint.health.group.readiness.include=readinessState,processHub")
 			.run((context) -> assertThat(isReadinessMember(context.getBean(HealthEndpointGroups.class))).isTrue());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "show-details=always", "additional-path=server:/ready" })
+	void hubsAreInTheReadinessGroupIfTheApplicationDoesNotChooseItsMembers(String property) {
+		this.runner.withPropertyValues("management.endpoint.health.group.readiness." + property)
+			.run((context) -> assertThat(isReadinessMember(context.getBean(HealthEndpointGroups.class))).isTrue());
+	}
+
+	@Test
+	void hubsAreNotInTheReadinessGroupIfTheApplicationExcludesThem() {
+		this.runner.withPropertyValues("management.endpoint.health.group.readiness.exclude=processHub")
+			.run((context) -> assertThat(isReadinessMember(context.getBean(HealthEndpointGroups.class))).isFalse());
 	}
 
 	@Test
