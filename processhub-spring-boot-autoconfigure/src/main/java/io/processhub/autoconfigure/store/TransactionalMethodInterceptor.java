@@ -45,6 +45,8 @@ import io.processhub.supervisor.handler.ReactorReply;
  */
 final class TransactionalMethodInterceptor {
 
+	private static final Class<?> MINIMAL_STAGE = CompletableFuture.completedStage("").getClass();
+
 	private final ThreadLocal<@Nullable TransactionalInvocation> current = new ThreadLocal<>();
 
 	private final MethodInterceptor around = this::invokeAroundTransaction;
@@ -93,7 +95,7 @@ final class TransactionalMethodInterceptor {
 		TransactionalInvocation origin = current();
 		TransactionStatus transaction = (origin != null) ? origin.proceed(invocation) : null;
 		if (origin == null || transaction == null) {
-			return invocation.proceed();
+			return toInspectable(invocation.proceed());
 		}
 		List<TransactionListener> listeners = this.hubs.get();
 		listeners.forEach((listener) -> listener.beforeMethod(origin));
@@ -104,6 +106,17 @@ final class TransactionalMethodInterceptor {
 			listeners.forEach((listener) -> listener.afterReturn(origin, proxy, value));
 		}
 		return value;
+	}
+
+	/**
+	 * Replace a {@linkplain CompletableFuture#minimalCompletionStage() minimal stage}
+	 * with a full future. Spring calls {@code isDone()} on a returned future, which a
+	 * minimal stage rejects with an exception. The transaction would then stay open on
+	 * the thread.
+	 */
+	private static @Nullable Object toInspectable(@Nullable Object value) {
+		return (value instanceof CompletionStage<?> stage && MINIMAL_STAGE.isInstance(stage))
+				? stage.toCompletableFuture() : value;
 	}
 
 	/**
@@ -125,7 +138,7 @@ final class TransactionalMethodInterceptor {
 		@Nullable Object proceed() throws Throwable {
 			Object value;
 			try {
-				value = this.invocation.proceed();
+				value = toInspectable(this.invocation.proceed());
 			}
 			catch (Throwable ex) {
 				onFailure(ex);

@@ -8,6 +8,8 @@ package io.processhub.autoconfigure.store;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -24,6 +26,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAttributeSourceAdvisor;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.support.ResourceHolderSupport;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import io.processhub.supervisor.TransactionListener;
@@ -103,6 +106,44 @@ class TransactionalMethodInterceptorTests {
 		assertThat(this.reported).isEmpty();
 	}
 
+	@Test
+	void transactionCommitsIfTheMethodReturnsACompletedMinimalStage() {
+		this.interceptor.addTo(this.proxy);
+		List<Integer> statuses = new ArrayList<>();
+		CompletionStage<String> reply = this.service.reply(CompletableFuture.completedStage("done"), statuses);
+		assertThat(reply).isCompletedWithValue("done");
+		assertThat(statuses).containsExactly(TransactionSynchronization.STATUS_COMMITTED);
+	}
+
+	@Test
+	void transactionRollsBackIfTheMethodReturnsAFailedMinimalStage() {
+		this.interceptor.addTo(this.proxy);
+		List<Integer> statuses = new ArrayList<>();
+		CompletionStage<String> reply = this.service.reply(CompletableFuture.failedStage(new IllegalStateException()),
+				statuses);
+		assertThat(reply).isCompletedExceptionally();
+		assertThat(statuses).containsExactly(TransactionSynchronization.STATUS_ROLLED_BACK);
+	}
+
+	@Test
+	void transactionCommitsIfTheMethodReturnsAPendingMinimalStage() {
+		this.interceptor.addTo(this.proxy);
+		List<Integer> statuses = new ArrayList<>();
+		CompletableFuture<String> source = new CompletableFuture<>();
+		CompletionStage<String> reply = this.service.reply(source.minimalCompletionStage(), statuses);
+		assertThat(statuses).containsExactly(TransactionSynchronization.STATUS_COMMITTED);
+		source.complete("later");
+		assertThat(reply).isCompletedWithValue("later");
+	}
+
+	@Test
+	void transactionCommitsIfAMethodThatJoinsItReturnsAMinimalStage() {
+		this.interceptor.addTo(this.proxy);
+		List<Integer> statuses = new ArrayList<>();
+		assertThat(this.service.delegateReply(this.service, statuses)).isCompletedWithValue("inner");
+		assertThat(statuses).containsExactly(TransactionSynchronization.STATUS_COMMITTED);
+	}
+
 	private Service transactionalService() {
 		ConfigurableTransactionManager manager = new JdbcTransactionManager(
 				new DriverManagerDataSource("jdbc:h2:mem:"));
@@ -123,6 +164,22 @@ class TransactionalMethodInterceptorTests {
 		public String delegate(Service self) {
 			self.echo("inner");
 			return "outer";
+		}
+
+		public CompletionStage<String> reply(CompletionStage<String> stage, List<Integer> statuses) {
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void afterCompletion(int status) {
+					statuses.add(status);
+				}
+
+			});
+			return stage;
+		}
+
+		public CompletionStage<String> delegateReply(Service self, List<Integer> statuses) {
+			return self.reply(CompletableFuture.completedStage("inner"), statuses);
 		}
 
 	}
