@@ -40,7 +40,6 @@ import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.DeclaredCollections;
 import io.processhub.supervisor.handler.MethodInvocation;
-import io.processhub.supervisor.handler.OnMessageHandlers;
 import io.processhub.supervisor.handler.Publishers;
 import io.processhub.supervisor.handler.ReactiveTypes;
 import io.processhub.work.WorkerFuture;
@@ -311,8 +310,7 @@ public final class ProcessProxy implements InvocationHandler {
 	 */
 	private boolean isOverridden(Method method) {
 		ProcessType processType = this.target.type();
-		return processType != null && processType.handlers() instanceof OnMessageHandlers handlers
-				&& handlers.overrides(this.type, method);
+		return processType != null && processType.handlers().overrides(this.type, method);
 	}
 
 	private static @Nullable Object invokeDefault(Object proxy, Method method, @Nullable Object @Nullable [] arguments)

@@ -48,6 +48,7 @@ import io.processhub.store.StoredProcess;
 import io.processhub.strategy.partition.Divergence;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler;
+import io.processhub.work.LongRunningThreads;
 import io.processhub.work.WorkerThreads;
 
 /**
@@ -111,8 +112,10 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 		this.propagation = propagation;
 		this.deserializationAllowed = deserializationAllowed;
 		this.classLoader = classLoader;
-		this.loopThreads = virtual ? WorkerThreads.virtual(THREADS) : WorkerThreads.platform(THREADS);
-		this.pool = Executors.newCachedThreadPool(this.loopThreads);
+		ThreadFactory platform = WorkerThreads.platform(THREADS);
+		ThreadFactory workers = virtual ? WorkerThreads.virtual(THREADS) : platform;
+		this.loopThreads = virtual ? LongRunningThreads.factory(platform, workers) : platform;
+		this.pool = Executors.newCachedThreadPool(workers);
 		this.executor = work.track(this.pool);
 	}
 

@@ -5,6 +5,7 @@
 
 package io.processhub.supervisor.handler;
 
+import java.lang.reflect.Method;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,15 @@ public interface MessageHandlers {
 	 */
 	default @Nullable Class<?> implemented(String name) {
 		return null;
+	}
+
+	/**
+	 * Return whether the process class implements an interface and overrides one of its
+	 * default methods.
+	 * @param interfaceType the interface through which the method is called
+	 */
+	default boolean overrides(Class<?> interfaceType, Method method) {
+		return false;
 	}
 
 	/**
@@ -93,6 +103,11 @@ public interface MessageHandlers {
 			@Override
 			public @Nullable Class<?> implemented(String name) {
 				return handlers.implemented(name);
+			}
+
+			@Override
+			public boolean overrides(Class<?> interfaceType, Method method) {
+				return handlers.overrides(interfaceType, method);
 			}
 
 			@Override

@@ -184,11 +184,7 @@ public final class OnMessageHandlers implements MessageHandlers {
 				+ ")";
 	}
 
-	/**
-	 * Return whether the process class implements an interface and overrides one of its
-	 * default methods.
-	 * @param interfaceType the interface through which the method is called
-	 */
+	@Override
 	public boolean overrides(Class<?> interfaceType, Method method) {
 		return interfaceType.isAssignableFrom(this.userClass)
 				&& !method.equals(ClassUtils.getMethod(this.userClass, method.getName(), method.getParameterTypes()));
