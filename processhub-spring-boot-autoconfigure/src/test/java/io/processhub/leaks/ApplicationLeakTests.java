@@ -7,6 +7,8 @@ package io.processhub.leaks;
 
 import java.io.File;
 import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Tag;
@@ -55,24 +57,27 @@ class ApplicationLeakTests {
 	}
 
 	/**
-	 * As in a container that has nothing: every library is loaded anew, too.
+	 * As in a container that has nothing: every library is loaded anew, too. The JVM has
+	 * the option that the manual requires for such a container, because Netty never
+	 * removes its listener from a Flight Recorder that has not been initialized.
 	 */
 	@Test
 	void applicationWithAllItsLibrariesLeavesNothing() throws Exception {
-		assertThat(restart(ShortLivedApplication.class, "", 3)).contains("Nothing is left of 3");
+		assertThat(restart(ShortLivedApplication.class, "", 3, "-Dio.netty.jfr.enabled=false"))
+			.contains("Nothing is left of 3");
 	}
 
-	private String restart(Class<?> application, String loadedAnew, int times) throws Exception {
+	private String restart(Class<?> application, String loadedAnew, int times, String... options) throws Exception {
 		File output = new File(this.directory, "output");
-		Process process = new ProcessBuilder(new File(System.getProperty("java.home"), "bin/java").getPath(),
-				"-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:SoftRefLRUPolicyMSPerMB=0",
+		List<String> command = new ArrayList<>();
+		command.add(new File(System.getProperty("java.home"), "bin/java").getPath());
+		command.addAll(List.of(options));
+		command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:SoftRefLRUPolicyMSPerMB=0",
 				"-Dhazelcast.operation.thread.count=2", "-Dhazelcast.operation.generic.thread.count=2",
 				"-Dhazelcast.io.thread.count=1", "-Dlogging.level.root=warn",
 				"--add-opens=java.base/java.lang=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),
-				Restarts.class.getName(), application.getName(), loadedAnew, String.valueOf(times))
-			.redirectErrorStream(true)
-			.redirectOutput(output)
-			.start();
+				Restarts.class.getName(), application.getName(), loadedAnew, String.valueOf(times)));
+		Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();
 		try {
 			boolean ended = process.waitFor(280, TimeUnit.SECONDS);
 			String printed = Files.readString(output.toPath());
