@@ -8,6 +8,7 @@ package io.processhub.store.jackson;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -68,6 +69,13 @@ final class ContainerPlan extends Plan {
 
 	private final boolean hasOwnFields;
 
+	/**
+	 * The fields of a container that the application has implemented itself, except the
+	 * one that presumably holds the elements. A difference in these fields does not prove
+	 * a loss, because they may be derived from the elements, so the value is not refused.
+	 */
+	private final List<Field> unstoredFields;
+
 	ContainerPlan(TypeSlot slot, Class<?> found, Plans plans) {
 		JavaType type = slot.type();
 		boolean map = Map.class.isAssignableFrom(found);
@@ -93,6 +101,19 @@ final class ContainerPlan extends Plan {
 		List<Field> fields = restoresFields ? DataTypes.ownFields(found) : List.of();
 		this.hasOwnFields = !fields.isEmpty();
 		this.hasOwnState = fields.stream().anyMatch((field) -> !Modifier.isFinal(field.getModifiers()));
+		boolean custom = !subclass && this.allowed.canName(found, Object.class)
+				&& ContainerKind.standard(found.getName()) == null;
+		this.unstoredFields = custom ? withoutBackingField(DataTypes.ownFields(found)) : List.of();
+	}
+
+	private static List<Field> withoutBackingField(List<Field> fields) {
+		List<Field> others = new ArrayList<>(fields);
+		fields.stream()
+			.filter((field) -> field.getType().isArray() || Collection.class.isAssignableFrom(field.getType())
+					|| Map.class.isAssignableFrom(field.getType()))
+			.findFirst()
+			.ifPresent(others::remove);
+		return others;
 	}
 
 	@Override
@@ -113,6 +134,9 @@ final class ContainerPlan extends Plan {
 			if (this.hasOwnState || (this.hasOwnFields && !filled)) {
 				inspection.doubt(value, position, Doubt.CONTAINER);
 			}
+			if (losesFields(value, filled)) {
+				inspection.warnings().onlyElements(value, position);
+			}
 			if (value instanceof Map<?, ?> map) {
 				visitEntries(map, position, inspection);
 			}
@@ -124,6 +148,20 @@ final class ContainerPlan extends Plan {
 			throw ex.getClass().getName().endsWith(".LazyInitializationException")
 					? Doubt.LAZY.refuse(value, position, ex) : ex;
 		}
+	}
+
+	/**
+	 * Return whether a field that is not stored has a value.
+	 * @param filled whether the initializer of a field creates the container, and so
+	 * restores its final fields
+	 */
+	private boolean losesFields(Object value, boolean filled) {
+		for (Field field : this.unstoredFields) {
+			if (!(filled && Modifier.isFinal(field.getModifiers())) && DataTypes.isSet(field, value)) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private ContainerKind kindOf(Object value, Position position, Inspection inspection) {

@@ -81,6 +81,14 @@ final class Warnings {
 		}
 	}
 
+	void onlyElements(Object value, Position position) {
+		if (isNew("only elements", position)) {
+			logger.warn(("'%s' of %s is a %s with further fields, but only its elements are stored. Put those fields "
+					+ "and the elements into a record, or declare a field as transient if it need not be stored")
+				.formatted(position.pattern(), this.typeName, value.getClass().getName()));
+		}
+	}
+
 	void identities(Position position) {
 		if (isNew("identities", position)) {
 			logger.warn(("'%s' of %s compares its keys by identity, but they will be other objects when they are read "

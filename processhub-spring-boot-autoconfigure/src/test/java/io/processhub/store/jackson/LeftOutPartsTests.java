@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
+import java.util.AbstractList;
 import java.util.AbstractMap;
 import java.util.AbstractQueue;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -175,6 +177,25 @@ class LeftOutPartsTests {
 	void mapOfALibraryIsReported(CapturedOutput output) {
 		assertThat(copy(new Containers(null, new OwnMap()), Containers.class).map()).containsEntry("a", "b");
 		assertThat(output).contains("'map' of", "without any rules of that class");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { AnyResults.class, PageOfResults.class })
+	void furtherFieldOfACustomListIsReported(Class<?> type, CapturedOutput output) {
+		ResultPage page = new ResultPage();
+		page.add("a");
+		page.total = 3;
+		Object value = (type == AnyResults.class) ? new AnyResults(page) : new PageOfResults(page);
+		assertThat(copy(value, type)).isEqualTo(value);
+		assertThat(output).contains("'results' of " + type.getName(), "only its elements are stored");
+	}
+
+	@Test
+	void customListWithNothingButElementsIsNotReported(CapturedOutput output) {
+		ResultPage page = new ResultPage();
+		page.add("a");
+		assertThat(copy(new AnyResults(page), AnyResults.class).results()).containsExactly("a");
+		assertThat(output).doesNotContain("only its elements are stored");
 	}
 
 	@Test
@@ -328,6 +349,35 @@ class LeftOutPartsTests {
 		@Override
 		public Set<Map.Entry<String, String>> entrySet() {
 			return Set.of(Map.entry("a", "b"));
+		}
+
+	}
+
+	record AnyResults(List<String> results) {
+	}
+
+	record PageOfResults(ResultPage results) {
+	}
+
+	static class ResultPage extends AbstractList<String> {
+
+		private final List<String> elements = new ArrayList<>();
+
+		int total;
+
+		@Override
+		public void add(int index, String element) {
+			this.elements.add(index, element);
+		}
+
+		@Override
+		public String get(int index) {
+			return this.elements.get(index);
+		}
+
+		@Override
+		public int size() {
+			return this.elements.size();
 		}
 
 	}
