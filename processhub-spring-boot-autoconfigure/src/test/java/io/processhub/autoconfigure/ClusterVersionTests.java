@@ -20,7 +20,6 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
-import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,6 +34,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.test.util.ReflectionTestUtils;
 
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterMember;
@@ -175,7 +175,8 @@ class ClusterVersionTests {
 		public void setHazelcastInstance(HazelcastInstance instance) {
 			instance.getLoggingService().addLogListener(Level.SEVERE, (event) -> {
 				if (event.getLogRecord().getMessage().contains("Before join check failed")) {
-					((ClusterServiceImpl) instance.getCluster()).setMasterAddressToJoin(null);
+					// The return type differs between the supported versions of Hazelcast
+					ReflectionTestUtils.invokeMethod(instance.getCluster(), "setMasterAddressToJoin", (Object) null);
 				}
 			});
 		}
