@@ -46,6 +46,12 @@ final class ExceptionRun implements AutoCloseable {
 	ExceptionRun(DatabaseServer database, SharedClasses classes, Path directory) {
 		this.nodes = new Nodes(classes, database.url(), directory, (node) -> {
 		});
+	}
+
+	/**
+	 * Start the processes, and move all of them to the first node.
+	 */
+	void start() {
 		Awaitility.await().atMost(PATIENCE.multipliedBy(2)).until(this.nodes::areReady);
 		for (String durability : List.of("none", "auto", "cluster", "store")) {
 			for (Thrower thrower : Thrower.values()) {

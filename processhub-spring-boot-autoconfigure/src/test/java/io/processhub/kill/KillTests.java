@@ -114,6 +114,7 @@ class KillTests {
 	void answersOutliveExceptionsAndThenTheirNode() throws IOException {
 		try (DatabaseServer server = DatabaseServer.postgresql();
 				ExceptionRun run = new ExceptionRun(server, classes, directory("exceptions"))) {
+			run.start();
 			run.change();
 			run.fail();
 			assertThat(run.violations()).isEmpty();
