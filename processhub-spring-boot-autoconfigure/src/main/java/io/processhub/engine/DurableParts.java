@@ -67,7 +67,7 @@ final class DurableParts {
 		LostRuns lostRuns = new LostRuns(context, table, hub.nodes, () -> hub.messages().tasks().advanceAll());
 		TaskDispatcher tasks = new TaskDispatcher(
 				new TaskEnvironment(context, hub.supervisor, messages, results, store.tasks(), ports.propagation(),
-						ports.observations(), ports.memory(), store.faults(), new ThreadLocal<>()),
+						ports.observations(), ports.memory(), store.faults(), new ThreadLocal<>(), new ThreadLocal<>()),
 				new TaskCluster(hub.nodes, hub.requests, hub.registry, readiness), lostRuns,
 				hub.settings.supervisor().shutdownTimeout());
 		MessageReader reader = new MessageReader(context, hub.registry, hub.supervisor, hub.busy, readiness, messages,

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -38,6 +39,7 @@ import io.processhub.MessageStatus;
 import io.processhub.ProcessHubOperations;
 import io.processhub.SendOptions;
 import io.processhub.annotation.HubTask;
+import io.processhub.process.TaskContext;
 import io.processhub.testing.transaction.DatabaseCluster;
 import io.processhub.testing.transaction.ExtendedSetups;
 import io.processhub.testing.transaction.ServerSetups;
@@ -92,7 +94,7 @@ class MessageKeyTests {
 		@BeforeParameterizedClassInvocation
 		void start() throws IOException {
 			this.cluster = new DatabaseCluster(this.setup, 1,
-					(node) -> node.register(MessageTransactionTests.Application.class, Countdown.class));
+					(node) -> node.register(MessageTransactionTests.Application.class, Countdown.class, Poller.class));
 			this.hub = this.cluster.bean(ProcessHubOperations.class);
 		}
 
@@ -242,6 +244,12 @@ class MessageKeyTests {
 			await().atMost(DatabaseCluster.TIMEOUT).untilAsserted(() -> assertHandled("2", "1", "0"));
 		}
 
+		@Test
+		void reactiveTaskContinuesAfterItHasSubmittedItsOwnReplacement() {
+			this.hub.submit(new Poll(this.id), this.now).join();
+			await().atMost(DatabaseCluster.TIMEOUT).untilAsserted(() -> assertHandled("continued"));
+		}
+
 		private void commit(Commit commit, Supplier<CompletableFuture<Void>> send) {
 			switch (commit) {
 				case SEPARATE -> send.get().join();
@@ -281,6 +289,28 @@ class MessageKeyTests {
 	}
 
 	record Count(String id, int left) {
+	}
+
+	record Poll(String id) {
+	}
+
+	static class Poller {
+
+		private final ObjectProvider<ProcessHubOperations> hub;
+
+		Poller(ObjectProvider<ProcessHubOperations> hub) {
+			this.hub = hub;
+		}
+
+		@HubTask
+		Mono<Void> poll(Poll poll, TaskContext task) {
+			ProcessHubOperations hub = this.hub.getObject();
+			SendOptions next = SendOptions.durable().key(poll.id()).replacing().after(Duration.ofHours(1));
+			return Mono.fromFuture(() -> hub.submit(poll, next))
+				.then(Mono.fromFuture(() -> hub.send(poll.id(), task.isCancelled() ? "cancelled" : "continued",
+						SendOptions.durable())));
+		}
+
 	}
 
 	static class Countdown {

@@ -219,10 +219,10 @@ public final class TaskDispatcher {
 	}
 
 	/**
-	 * Return the message id of the task whose method is running on the calling thread.
+	 * Return the message id of the task whose code is running on the calling thread.
 	 */
 	public @Nullable Long currentMessageId() {
-		return (this.environment.current().get() instanceof TaskTransaction task) ? task.messageId() : null;
+		return this.environment.currentMessageId().get();
 	}
 
 }

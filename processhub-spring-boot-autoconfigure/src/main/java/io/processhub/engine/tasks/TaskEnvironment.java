@@ -24,8 +24,11 @@ import io.processhub.supervisor.TransactionListener;
  *
  * @param executor provides a thread for each running task
  * @param current the task whose method is running on the calling thread
+ * @param currentMessageId the message id of the task whose method, coroutine or
+ * subscription is running on the calling thread
  */
 public record TaskEnvironment(HubContext context, ProcessSupervisor supervisor, WorkflowMessages messages,
 		MessageResults results, Executor executor, Propagation propagation, HubObservations observations,
-		MemoryBudget memory, CommitFaults faults, ThreadLocal<@Nullable TransactionListener> current) {
+		MemoryBudget memory, CommitFaults faults, ThreadLocal<@Nullable TransactionListener> current,
+		ThreadLocal<@Nullable Long> currentMessageId) {
 }

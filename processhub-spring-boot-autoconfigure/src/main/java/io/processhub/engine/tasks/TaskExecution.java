@@ -137,7 +137,7 @@ final class TaskExecution {
 		}
 		long began = this.environment.context().now();
 		CompletionStage<?> ended;
-		this.cancellation.enter();
+		enter();
 		try {
 			this.cancellation.resumeTimeout();
 			ended = invoke();
@@ -145,10 +145,23 @@ final class TaskExecution {
 		catch (Throwable ex) {
 			ended = CompletableFuture.failedStage(ex);
 		}
-		this.cancellation.leave();
+		leave();
 		this.transaction.releaseConnection();
 		ended.whenComplete((value, error) -> end(began, value,
 				(error != null) ? FailureCode.unwrap(error) : KotlinValues.failureOf(value)));
+	}
+
+	/**
+	 * Mark the calling thread as running code of this attempt.
+	 */
+	private void enter() {
+		this.cancellation.enter();
+		this.environment.currentMessageId().set(this.message.id());
+	}
+
+	private void leave() {
+		this.environment.currentMessageId().remove();
+		this.cancellation.leave();
 	}
 
 	private CompletionStage<?> invoke() throws Throwable {
@@ -195,8 +208,8 @@ final class TaskExecution {
 			if (this.observation != HubObservation.NONE) {
 				entries.put(HandlerScope.OBSERVATION_KEY, this.observation.observation());
 			}
-			CompletionStage<?> started = deferred.start(new Continuations(
-					this.environment.propagation().bind(executor, values), entries, this.cancellation));
+			CompletionStage<?> started = deferred
+				.start(new Continuations(this.environment.propagation().bind(executor, values), entries, this));
 			this.cancellation.onCancel(() -> executor.execute(deferred::cancel));
 			return started;
 		}
@@ -329,17 +342,17 @@ final class TaskExecution {
 	 * The scope of a reactive or suspending task.
 	 */
 	private record Continuations(Executor executor, Map<Object, Object> context,
-			AttemptCancellation cancellation) implements HandlerScope {
+			TaskExecution execution) implements HandlerScope {
 
 		@Override
 		public void execute(Runnable continuation) {
 			this.executor.execute(() -> {
-				this.cancellation.enter();
+				this.execution.enter();
 				try {
 					continuation.run();
 				}
 				finally {
-					this.cancellation.leave();
+					this.execution.leave();
 				}
 			});
 		}

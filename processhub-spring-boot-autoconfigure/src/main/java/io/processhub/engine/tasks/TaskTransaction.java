@@ -78,10 +78,6 @@ final class TaskTransaction implements TransactionListener {
 		}
 	}
 
-	long messageId() {
-		return this.message.id();
-	}
-
 	@Override
 	public boolean isWorkOfHandler(TransactionOrigin origin, Object value) {
 		return isCurrentTask(origin);

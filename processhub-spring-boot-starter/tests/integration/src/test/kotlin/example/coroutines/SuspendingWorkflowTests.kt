@@ -8,6 +8,7 @@ package example.coroutines
 import io.processhub.MessageQuery
 import io.processhub.MessageStatus
 import io.processhub.ProcessHubOperations
+import io.processhub.SendOptions
 import io.processhub.annotation.Durability
 import io.processhub.annotation.HubProcess
 import io.processhub.annotation.HubTask
@@ -24,6 +25,7 @@ import io.processhub.test.ProcessHubTester
 import java.time.Duration
 import kotlinx.coroutines.awaitCancellation
 import kotlinx.coroutines.coroutineScope
+import kotlinx.coroutines.future.await
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.yield
 import org.assertj.core.api.Assertions.assertThat
@@ -83,6 +85,18 @@ class SuspendingWorkflowTests @Autowired constructor(
 			.contains("TimeoutException")
 	}
 
+	@Test
+	fun taskContinuesAfterItsOwnReplacementWithAndWithoutASuspension() {
+		assertThat(outcomeOf(Poll("greeter-8", false))).isEqualTo("continued: hello 1")
+		assertThat(outcomeOf(Poll("greeter-9", true))).isEqualTo("continued: hello 1")
+	}
+
+	private fun outcomeOf(poll: Poll): String {
+		hub.submit(poll, SendOptions.durable().key(poll.id)).join()
+		tester.awaitQuiet()
+		return tester.process(poll.id, Greeter::class.java).greeting
+	}
+
 	private fun outcomeOf(id: String, step: Step): String {
 		hub.send(id, step)
 		tester.awaitQuiet()
@@ -98,6 +112,8 @@ class SuspendingWorkflowTests @Autowired constructor(
 	class Charge(var suspends: Boolean = false) : Step
 
 	class Hang(var name: String = "")
+
+	class Poll(var id: String = "", var suspends: Boolean = false)
 
 	@JvmInline
 	value class ReceiptId(val text: String)
@@ -191,8 +207,19 @@ class SuspendingWorkflowTests @Autowired constructor(
 
 	}
 
+	class Poller(private val hub: ProcessHubOperations) {
+
+		@HubTask
+		suspend fun poll(poll: Poll, task: TaskContext) {
+			if (poll.suspends) yield()
+			hub.submit(poll, SendOptions.durable().key(poll.id).replacing().after(Duration.ofHours(1))).await()
+			hub.send(poll.id, if (task.isCancelled) "cancelled" else "continued")
+		}
+
+	}
+
 	@Configuration(proxyBeanMethods = false)
-	@Import(Greeter::class, Composer::class)
+	@Import(Greeter::class, Composer::class, Poller::class)
 	class Application
 
 }
