@@ -29,6 +29,16 @@ package io.processhub.annotation;
 public enum Durability {
 
 	/**
+	 * The safest level that is available: {@link #STORE} if the application has a process
+	 * store, and {@link #CLUSTER} otherwise. A type without state is stored too, so that
+	 * its processes and their reminders survive a full cluster restart.
+	 * <p>
+	 * Two kinds of type with state cannot be stored. A replicated type must name its level,
+	 * and a {@link io.processhub.process.ConflictAware} type is treated as {@link #NONE}.
+	 */
+	AUTO,
+
+	/**
 	 * The state is lost, and the process normally starts without state on its next node.
 	 */
 	NONE,
@@ -43,7 +53,7 @@ public enum Durability {
 	 * instance had resumed from a backup of the other, the merge would count the changes
 	 * in that backup twice.
 	 */
-	AUTO,
+	PERIODIC,
 
 	/**
 	 * A reply is sent only after the state has been backed up in the memory of

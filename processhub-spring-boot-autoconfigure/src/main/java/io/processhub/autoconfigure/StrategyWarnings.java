@@ -60,7 +60,8 @@ final class StrategyWarnings {
 	private static boolean needsHandover(ProcessType type) {
 		boolean stateful = type.states().access() != null || isA(HandoverAware.class, type);
 		return stateful && switch (type.states().durability()) {
-			case NONE, AUTO -> true;
+			case NONE, PERIODIC -> true;
+			case AUTO -> false;
 			case CLUSTER -> isA(HubRunnable.class, type);
 			case STORE -> false;
 		};

@@ -120,7 +120,8 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 	 */
 	Durability durability(String hub, Durability wanted, @Nullable StateFields fields) {
 		if (fields != null || HandoverAware.class.isAssignableFrom(this.userClass)) {
-			if (wanted == Durability.AUTO && ConflictAware.class.isAssignableFrom(this.userClass)) {
+			wanted = (wanted == Durability.AUTO) ? Durability.PERIODIC : wanted;
+			if (wanted == Durability.PERIODIC && ConflictAware.class.isAssignableFrom(this.userClass)) {
 				logger.warn("The @HubProcess bean '" + this.beanName + "' implements ConflictAware, so its state has "
 						+ "no backup with durable = AUTO, and is lost if its node is killed. Set 'durable' to NONE to "
 						+ "accept that, or to CLUSTER if mergeState() tolerates changes that both instances contain");

@@ -133,7 +133,7 @@ class HubClusterTests {
 
 	}
 
-	@HubProcess(value = "score", durable = Durability.AUTO)
+	@HubProcess(value = "score", durable = Durability.PERIODIC)
 	static class Score extends Counter implements ProcessLifecycle {
 
 		private static final Map<String, Integer> copies = new ConcurrentHashMap<>();

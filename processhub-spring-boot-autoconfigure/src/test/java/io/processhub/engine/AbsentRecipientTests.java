@@ -9,11 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import io.processhub.MessageInfo;
 import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
@@ -28,6 +23,10 @@ import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.HandlerMethod;
+import io.processhub.testing.DurabilitySource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
@@ -52,7 +51,7 @@ class AbsentRecipientTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void lateStartDoesNotRecreateAProcessThatHasHandledItsMessageAndEnded(Durability durability) {
 		this.cluster.durability = durability;
 		Member first = this.cluster.join("m1");

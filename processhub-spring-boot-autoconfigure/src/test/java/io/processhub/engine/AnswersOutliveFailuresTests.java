@@ -36,7 +36,7 @@ class AnswersOutliveFailuresTests {
 	private static final Duration COPIED = Duration.ofSeconds(3);
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void countHasAllThatWasAnswered(Durability durability) {
 		for (int seed = 0; seed < SEEDS; seed++) {
 			new Run(durability, seed).check();
@@ -120,7 +120,7 @@ class AnswersOutliveFailuresTests {
 
 		private void kill() {
 			if (this.members.size() > 2) {
-				if (this.cluster.durability == Durability.AUTO) {
+				if (this.cluster.durability == Durability.PERIODIC) {
 					this.cluster.advance(COPIED);
 				}
 				this.cluster.kill(this.members.remove(0));

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * in the store.
  */
 @ParameterizedClass
-@EnumSource(names = { "AUTO", "CLUSTER" })
+@EnumSource(names = { "PERIODIC", "CLUSTER" })
 class AtomicCheckpointTests {
 
 	private static final Duration SECOND = Duration.ofSeconds(1);

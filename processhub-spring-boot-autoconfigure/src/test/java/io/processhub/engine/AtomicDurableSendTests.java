@@ -30,7 +30,7 @@ import static org.mockito.BDDMockito.willAnswer;
  * Tests for a durable message from an atomic handler whose state is not in the store.
  */
 @ParameterizedClass
-@CsvSource({ "NONE, value", "AUTO, future", "CLUSTER, value", "CLUSTER, mono" })
+@CsvSource({ "NONE, value", "PERIODIC, future", "CLUSTER, value", "CLUSTER, mono" })
 class AtomicDurableSendTests {
 
 	private static final Duration SECOND = Duration.ofSeconds(1);

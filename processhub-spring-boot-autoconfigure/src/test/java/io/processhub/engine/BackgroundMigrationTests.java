@@ -36,20 +36,20 @@ class BackgroundMigrationTests {
 	private final TestCluster cluster = new TestCluster();
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER" })
 	void coldSwapKeepsChangesAfterCheckpoint(Durability durability) {
 		assertThat(countItemsAfterMigration(durability)).isEqualTo(CURRENT_ITEMS);
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER" })
 	void hotSwapWithHandoverKeepsChangesAfterCheckpoint(Durability durability) {
 		this.cluster.migration = hotSwap(true);
 		assertThat(countItemsAfterMigration(durability)).isEqualTo(CURRENT_ITEMS);
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER" })
 	void hotSwapWithoutHandoverContinuesFromCheckpoint(Durability durability) {
 		this.cluster.migration = hotSwap(false);
 		assertThat(countItemsAfterMigration(durability)).isEqualTo(ITEMS_AT_CHECKPOINT);

@@ -88,7 +88,7 @@ class BlockedMovesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "NONE,false", "AUTO,false", "AUTO,true" })
+	@CsvSource({ "NONE,false", "PERIODIC,false", "PERIODIC,true" })
 	void moveFailsAndTheInstanceKeepsItsTimersAndStreams(Durability durability, boolean hotSwap) {
 		if (hotSwap) {
 			this.cluster.migration = new HotSwap(true, Duration.ofSeconds(5), true, Duration.ofSeconds(3),
@@ -111,7 +111,7 @@ class BlockedMovesTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void drainMovesTheOthersAndFailsEvenAfterItsDeadline(boolean remote) {
-		start(Durability.AUTO);
+		start(Durability.PERIODIC);
 		this.cluster.await(this.owner.hub.start(
 				IntStream.range(0, 20).mapToObj((i) -> ProcessSpec.of("sound" + i, TestCluster.TYPE)).toList(),
 				StartOptions.defaults()));
@@ -124,7 +124,7 @@ class BlockedMovesTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void rebalanceFails(boolean remote) {
-		start(Durability.AUTO);
+		start(Durability.PERIODIC);
 		this.cluster.await(this.shelf.spoil(false));
 		this.cluster.await(this.other.hub.move(this.id, this.other.hub.localNode()));
 		this.cluster.await(this.shelf.spoil(true));
@@ -152,7 +152,7 @@ class BlockedMovesTests {
 
 	@Test
 	void failedCopyIsReportedOnceAndUntilTheStateIsSound(CapturedOutput output) {
-		start(Durability.AUTO);
+		start(Durability.PERIODIC);
 		for (int i = 0; i < 5; i++) {
 			assertOn(this.owner, 2);
 			this.cluster.advance(Duration.ofSeconds(11));
@@ -166,7 +166,7 @@ class BlockedMovesTests {
 
 	@Test
 	void stoppedProcessIsNoLongerReported() {
-		start(Durability.AUTO);
+		start(Durability.PERIODIC);
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(this.owner.hub.stateProblems().count()).isOne();
 		this.cluster.await(this.owner.hub.stop(this.id));
@@ -174,7 +174,7 @@ class BlockedMovesTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(value = Durability.class, names = { "NONE", "AUTO" })
+	@EnumSource(value = Durability.class, names = { "NONE", "PERIODIC" })
 	void restartKeepsTheState(Durability durability) {
 		start(durability);
 		Object instance = this.owner.engine.instance(this.id);
@@ -216,7 +216,7 @@ class BlockedMovesTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void shutdownLogsAnErrorAndMovesTheLastCopy(boolean drained, CapturedOutput output) {
-		start(Durability.AUTO);
+		start(Durability.PERIODIC);
 		if (drained) {
 			assertBlocked(this.owner.hub.drain());
 		}
@@ -261,7 +261,7 @@ class BlockedMovesTests {
 			}
 
 		};
-		start(Durability.AUTO);
+		start(Durability.PERIODIC);
 		Object instance = this.owner.engine.instance(this.id);
 		assertThat(this.owner.hub.stateProblems().unserializable()).isOne();
 		assertThatExceptionOfType(CompletionException.class)

@@ -42,7 +42,7 @@ class CheckpointIsolationTests {
 
 	@BeforeEach
 	void join() {
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		this.cluster.codec = HazelcastClusterCodec.create("test", List.of(), null);
 		this.cluster.typeChange = (type) -> new ProcessType(type.name(), type.restart(), null, null, Note::new,
 				MessageHandlers.forAll((instance, message, context) -> ((Note) instance).handle(message, context)))

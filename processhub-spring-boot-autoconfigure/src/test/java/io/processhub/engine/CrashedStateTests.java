@@ -11,6 +11,13 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.processhub.ProcessSpec;
+import io.processhub.ProcessState;
+import io.processhub.StartOptions;
+import io.processhub.annotation.Durability;
+import io.processhub.process.When;
+import io.processhub.supervisor.SupervisorSettings;
+import io.processhub.testing.DurabilitySource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,13 +25,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 import org.springframework.util.Assert;
-
-import io.processhub.ProcessSpec;
-import io.processhub.ProcessState;
-import io.processhub.StartOptions;
-import io.processhub.annotation.Durability;
-import io.processhub.process.When;
-import io.processhub.supervisor.SupervisorSettings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +38,7 @@ class CrashedStateTests {
 	private final TestCluster cluster = new TestCluster();
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void nextInstanceHasTheState(Durability durability) {
 		this.cluster.durability = durability;
 		Member member = this.cluster.join("m1");
@@ -55,7 +55,7 @@ class CrashedStateTests {
 
 	@Test
 	void copyAfterACrashHasTheState() {
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		Member first = this.cluster.join("m1");
 		Member second = this.cluster.join("m2");
 		String id = this.cluster.startOn(second);
@@ -71,7 +71,7 @@ class CrashedStateTests {
 	 * The handler may have thrown when it was half done.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "AUTO, break", "AUTO, spoil", "CLUSTER, break", "STORE, break" })
+	@CsvSource({ "PERIODIC, break", "PERIODIC, spoil", "CLUSTER, break", "STORE, break" })
 	void lastCopyCountsIfTheInstanceLeavesNoState(Durability durability, String harm) {
 		this.cluster.durability = durability;
 		Member member = this.cluster.join("m1");
@@ -89,7 +89,7 @@ class CrashedStateTests {
 	 */
 	@Test
 	void lastCopyCountsForAProcessWithReminders() {
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		Member first = this.cluster.join("m1");
 		String id = start(first, "p");
 		add(first, id, 3);
@@ -111,7 +111,7 @@ class CrashedStateTests {
 
 	@Test
 	void lastCopyCountsIfTheNextInstanceCouldNotBeMadeBefore() {
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		makeOnlyWithWhatItNeeds();
 		Member member = this.cluster.join("m1");
 		String id = start(member, "p");
@@ -130,7 +130,7 @@ class CrashedStateTests {
 	 */
 	@Test
 	void pausesGrowIfTheStateIsLostAgainAndAgain() {
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		this.cluster.backoff = SupervisorSettings.defaults().backoff();
 		this.cluster.instances = (member) -> () -> new Counter(this.cluster) {
 
@@ -160,7 +160,7 @@ class CrashedStateTests {
 	 * What the process reads its state with may be away for a moment.
 	 */
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void nextInstanceMayFailToReadTheStateAtFirst(Durability durability) {
 		this.cluster.durability = durability;
 		AtomicInteger failures = new AtomicInteger();
@@ -186,7 +186,7 @@ class CrashedStateTests {
 	 */
 	@Test
 	void stateThatCannotBeReadDoesNotMove() {
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		this.cluster.backoff = SupervisorSettings.defaults().backoff();
 		Member first = this.cluster.join("m1");
 		Member second = this.cluster.join("m2");
@@ -265,7 +265,7 @@ class CrashedStateTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void processIsResetByHand(Durability durability) {
 		this.cluster.durability = durability;
 		Member first = this.cluster.join("m1");

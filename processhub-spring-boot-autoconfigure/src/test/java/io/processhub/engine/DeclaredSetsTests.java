@@ -11,11 +11,6 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import io.processhub.EnsureFuture;
 import io.processhub.EnsureResult;
 import io.processhub.InvalidProcessException;
@@ -24,6 +19,10 @@ import io.processhub.ProcessInfo;
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
 import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.testing.DurabilitySource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -63,7 +62,7 @@ class DeclaredSetsTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void changedProcessRestartsWithItsState(Durability durability) {
 		TestCluster cluster = new TestCluster();
 		cluster.durability = durability;
@@ -133,7 +132,7 @@ class DeclaredSetsTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void processOfAnotherTypeStartsAnew(Durability durability) {
 		TestCluster cluster = new TestCluster();
 		cluster.durability = durability;

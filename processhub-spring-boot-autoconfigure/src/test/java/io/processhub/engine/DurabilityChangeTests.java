@@ -14,13 +14,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import io.processhub.ProcessInfo;
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
@@ -35,6 +28,13 @@ import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.testing.DurabilitySource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,8 +50,8 @@ class DurabilityChangeTests {
 	private final TestCluster cluster = new TestCluster();
 
 	static Stream<Arguments> changes() {
-		return Stream.of(Durability.values())
-			.flatMap((from) -> Stream.of(Durability.values())
+		return DurabilitySource.LEVELS.stream()
+			.flatMap((from) -> DurabilitySource.LEVELS.stream()
 				.filter((to) -> to != from)
 				.map((to) -> Arguments.of(from, to)));
 	}
@@ -140,7 +140,7 @@ class DurabilityChangeTests {
 	 */
 	@Test
 	void processRunsOnceWhenTwoNodesTakeItAtOnce() {
-		Member old = join("old", Durability.AUTO);
+		Member old = join("old", Durability.PERIODIC);
 		String id = this.cluster.startOn(old);
 		this.cluster.<Object>await(old.hub.call(id, "add"));
 		Member first = join("first", Durability.STORE);
@@ -171,7 +171,7 @@ class DurabilityChangeTests {
 
 	@Test
 	void argumentIsKnownOnAllNodesAndStored() {
-		Member old = join("old", Durability.AUTO);
+		Member old = join("old", Durability.PERIODIC);
 		Member next = join("new", Durability.STORE);
 		this.cluster.await(next.hub.start(ProcessSpec.of("a", TestCluster.TYPE, "argument")));
 		assertThat(argument(old)).isEqualTo("argument");
@@ -188,7 +188,7 @@ class DurabilityChangeTests {
 
 	@Test
 	void processThatWasStoppedWithoutTheStoreBeginsAnew() {
-		Member old = join("old", Durability.AUTO);
+		Member old = join("old", Durability.PERIODIC);
 		Member next = join("new", Durability.STORE);
 		start(next);
 		add(next);
@@ -209,7 +209,7 @@ class DurabilityChangeTests {
 		this.cluster.await(old.hub.start(ProcessSpec.of("a", "other")));
 		this.cluster.kill(old);
 		this.cluster.slots.clear();
-		this.cluster.typeChange = (type) -> type.name().equals("other") ? type : type.withDurability(Durability.AUTO);
+		this.cluster.typeChange = (type) -> type.name().equals("other") ? type : type.withDurability(Durability.PERIODIC);
 		Member next = join("next", Durability.STORE);
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(next.hub.processes()).extracting(ProcessInfo::id).containsExactly("a");
@@ -220,7 +220,7 @@ class DurabilityChangeTests {
 	 */
 	@Test
 	void processesStayAwakeAsLongAsThereAreNodesWithoutAStore() {
-		Member old = join("old", Durability.AUTO);
+		Member old = join("old", Durability.PERIODIC);
 		this.cluster.onDemand = new OnDemand("p*", Duration.ofSeconds(10));
 		Member next = join("new", Durability.STORE);
 		assertThat(add(next)).containsOnly(1L);
@@ -238,7 +238,7 @@ class DurabilityChangeTests {
 	@Test
 	void processesStayAwakeEvenIfNodesWithoutAStoreStartThemOnDemand() {
 		this.cluster.onDemand = new OnDemand("p*", Duration.ofSeconds(10));
-		Member old = join("old", Durability.AUTO);
+		Member old = join("old", Durability.PERIODIC);
 		Member next = join("new", Durability.STORE);
 		add(next);
 		List<String> stored = IDS.stream().filter((id) -> next.parts().supervisor().contains(id)).toList();

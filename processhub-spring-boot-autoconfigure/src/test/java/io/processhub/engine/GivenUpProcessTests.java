@@ -37,7 +37,7 @@ class GivenUpProcessTests {
 	private boolean slow;
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void stateOutlivesAStartThatTheDirectoryAnswersTooLate(Durability durability) {
 		this.cluster.durability = durability;
 		Member member = this.cluster.join("m1");
@@ -53,7 +53,7 @@ class GivenUpProcessTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void stateOutlivesAStartThatTakesTooLong(Durability durability) {
 		this.cluster.durability = durability;
 		this.cluster.instances = (member) -> () -> {
@@ -74,7 +74,7 @@ class GivenUpProcessTests {
 
 	@Test
 	void stateIsNotForAProcessOfAnotherType() {
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		this.cluster.types = (name) -> List.of(TestCluster.TYPE, "other");
 		Member member = this.cluster.join("m1");
 		String id = giveUp(member);
@@ -83,7 +83,7 @@ class GivenUpProcessTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "AUTO, 1", "CLUSTER, 1", "STORE, 2" })
+	@CsvSource({ "PERIODIC, 1", "CLUSTER, 1", "STORE, 2" })
 	void staticProcessWithAChangedTypeKeepsOnlyStoredState(Durability durability, long count) {
 		this.cluster.durability = durability;
 		this.cluster.types = (name) -> List.of(TestCluster.TYPE, "other");

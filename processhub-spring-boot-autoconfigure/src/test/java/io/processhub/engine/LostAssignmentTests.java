@@ -94,7 +94,7 @@ class LostAssignmentTests {
 	@CsvSource({ "m1, m2, false", "m2, m3, false", "m2, m2, false", "m2, m3, true", "gone, m3, false" })
 	void lostAssignmentDoesNotReplaceALaterTakeover(String assignee, String observerName, boolean start) {
 		TestCluster cluster = new TestCluster();
-		cluster.durability = Durability.AUTO;
+		cluster.durability = Durability.PERIODIC;
 		Member owner = cluster.join("m1");
 		cluster.join("m2");
 		String id = cluster.idOn(cluster.join("m3"));

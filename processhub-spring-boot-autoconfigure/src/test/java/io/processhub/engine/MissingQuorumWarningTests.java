@@ -47,7 +47,7 @@ class MissingQuorumWarningTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "NONE", "AUTO" })
+	@EnumSource(names = { "NONE", "PERIODIC" })
 	void otherDurabilitiesCauseNoWarning(Durability durability, CapturedOutput output) {
 		this.cluster.durability = durability;
 		joinThree();

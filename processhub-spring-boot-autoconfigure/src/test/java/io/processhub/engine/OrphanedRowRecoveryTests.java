@@ -172,7 +172,7 @@ class OrphanedRowRecoveryTests {
 	void staleRowIsNotRecoveredByANodeThatLacksItsType() {
 		byte[] spec = new String(createOrphan().spec(), StandardCharsets.UTF_8).replace(TestCluster.TYPE, "plain")
 			.getBytes(StandardCharsets.UTF_8);
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		this.cluster.types = (name) -> List.of("plain");
 		this.cluster.join("m3");
 		// These processes were stopped after their type had ceased to be stored

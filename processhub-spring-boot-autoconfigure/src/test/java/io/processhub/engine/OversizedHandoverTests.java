@@ -56,11 +56,11 @@ class OversizedHandoverTests {
 
 	OversizedHandoverTests() {
 		ShelfProcess.runIn(this.cluster);
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "NONE,false", "AUTO,false", "AUTO,true" })
+	@CsvSource({ "NONE,false", "PERIODIC,false", "PERIODIC,true" })
 	void shutdownHandsOverTheWholeState(Durability durability, boolean hotSwap, CapturedOutput output) {
 		this.cluster.durability = durability;
 		if (hotSwap) {

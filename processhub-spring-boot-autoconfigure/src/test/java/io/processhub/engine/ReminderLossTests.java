@@ -15,15 +15,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-
-import org.springframework.util.Assert;
-
 import io.processhub.ProcessSpec;
 import io.processhub.RestartPolicy;
 import io.processhub.annotation.Durability;
@@ -39,7 +30,16 @@ import io.processhub.strategy.partition.StaticQuorum;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.testing.DurabilitySource;
 import io.processhub.time.Backoff;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -94,7 +94,7 @@ class ReminderLossTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "AUTO, false", "CLUSTER, false", "STORE, false", "CLUSTER, true", "STORE, true" })
+	@CsvSource({ "PERIODIC, false", "CLUSTER, false", "STORE, false", "CLUSTER, true", "STORE, true" })
 	void reminderIsRetriedIfItsHandlerFailsAfterACheckpointAndTheRestartFailsToo(Durability durability, boolean moves) {
 		AtomicInteger starts = new AtomicInteger();
 		this.cluster.durability = durability;
@@ -242,7 +242,7 @@ class ReminderLossTests {
 
 	@Test
 	void remindersRevertWithTheStateIfAnUnserializableAutoProcessFailsOver() {
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		Member first = this.cluster.join("m1");
 		Member second = this.cluster.join("m2");
 		String id = this.cluster.startOn(second);
@@ -255,7 +255,7 @@ class ReminderLossTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void failingReminderThatEachInstanceSetsToAFixedTimeKeepsItsBackoff(Durability durability) {
 		When when = When.at(this.cluster.scheduler.clock().instant().plus(SOON));
 		this.cluster.durability = durability;

@@ -19,12 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import io.processhub.FailedReminder;
 import io.processhub.MessageHandlerException;
 import io.processhub.ProcessSpec;
@@ -40,6 +34,12 @@ import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.testing.DurabilitySource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -56,7 +56,7 @@ class RemindersTests {
 	private final TestCluster cluster = new TestCluster();
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void reminderComesOnceWhenItIsDue(Durability durability) {
 		this.cluster.durability = durability;
 		Member member = this.cluster.join("m1");
@@ -71,7 +71,7 @@ class RemindersTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void reminderOutlivesItsNode(Durability durability) {
 		this.cluster.durability = durability;
 		Member first = this.cluster.join("m1");
@@ -88,7 +88,7 @@ class RemindersTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void reminderMovesAlong(Durability durability) {
 		this.cluster.durability = durability;
 		Member first = this.cluster.join("m1");
@@ -101,14 +101,14 @@ class RemindersTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "NONE, true", "NONE, false", "AUTO, true", "AUTO, false" })
+	@CsvSource({ "NONE, true", "NONE, false", "PERIODIC, true", "PERIODIC, false" })
 	void reminderChangedWhileAHotSwapWithoutHandoverWaitsForTheHandlerStaysChanged(Durability durability, boolean set) {
 		this.cluster.migration = hotSwapWithoutHandover();
 		assertThatLastChangeOfReminderMoves(durability, set, false);
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "NONE", "AUTO" })
+	@EnumSource(names = { "NONE", "PERIODIC" })
 	void reminderWhoseWriteIsDelayedSurvivesAHotSwapWithoutHandover(Durability durability) {
 		this.cluster.durability = durability;
 		this.cluster.migration = hotSwapWithoutHandover();
@@ -129,7 +129,7 @@ class RemindersTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "NONE, true", "NONE, false", "AUTO, true", "AUTO, false" })
+	@CsvSource({ "NONE, true", "NONE, false", "PERIODIC, true", "PERIODIC, false" })
 	void reminderChangedWhileAColdMoveWithoutHandoverWaitsForTheHandlerStaysChanged(Durability durability,
 			boolean set) {
 		// The steps of an urgent hot swap
@@ -141,7 +141,7 @@ class RemindersTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "NONE, true", "NONE, false", "AUTO, true", "AUTO, false" })
+	@CsvSource({ "NONE, true", "NONE, false", "PERIODIC, true", "PERIODIC, false" })
 	void reminderChangedByAHandlerThatThrowsDuringAHotSwapWithoutHandoverStaysChanged(Durability durability,
 			boolean set) {
 		this.cluster.migration = hotSwapWithoutHandover();
@@ -214,7 +214,7 @@ class RemindersTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void reminderComesAgainUntilItsHandlerSucceeds(Durability durability) {
 		this.cluster.durability = durability;
 		Member member = this.cluster.join("m1");
@@ -237,7 +237,7 @@ class RemindersTests {
 	 * As code does that knows of timers only.
 	 */
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void reminderThatEachInstanceSetsStaysInTime(Durability durability) {
 		this.cluster.durability = durability;
 		Member member = this.cluster.join("m1");
@@ -255,7 +255,7 @@ class RemindersTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void reminderWithoutAHandlerIsKeptThroughAFailoverUntilItIsRepeatedOrDropped(Durability durability) {
 		this.cluster.durability = durability;
 		Member first = this.cluster.join("m1");
@@ -413,7 +413,7 @@ class RemindersTests {
 		this.cluster.await(move);
 		assertThat(this.cluster.directory().get(id).node()).isEqualTo(first.hub.localNode().id());
 		long count = get(first, id);
-		assertThat(count).as("only durable state is kept").isEqualTo((durability == Durability.AUTO) ? 1 : 0);
+		assertThat(count).as("only durable state is kept").isEqualTo((durability == Durability.PERIODIC) ? 1 : 0);
 		this.cluster.advance(SOON.multipliedBy(2));
 		assertThat(get(first, id) - count).isEqualTo(set ? 1 : 0);
 	}

@@ -37,7 +37,7 @@ class SalvagedStateTests {
 		});
 		this.cluster.typeChange = (
 				type) -> new ProcessType(type.name(), type.restart(), null, null, type.factory(), handlers)
-					.withPersistence(new PersistenceSettings(Durability.AUTO, 1, null, null, null, true));
+					.withPersistence(new PersistenceSettings(Durability.PERIODIC, 1, null, null, null, true));
 		Member first = this.cluster.join("m1");
 		Member second = this.cluster.join("m2");
 		String id = this.cluster.startOn(second);

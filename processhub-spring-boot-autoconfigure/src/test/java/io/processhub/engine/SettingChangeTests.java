@@ -166,7 +166,7 @@ class SettingChangeTests {
 	@ParameterizedTest(name = "{0}")
 	@MethodSource("changes")
 	void eachCallCountsOnceThereAndBack(String name, BiConsumer<TestCluster, Boolean> change) {
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		change.accept(this.cluster, false);
 		List<Member> members = new ArrayList<>(List.of(this.cluster.join("a"), this.cluster.join("b")));
 		this.up.addAll(members);

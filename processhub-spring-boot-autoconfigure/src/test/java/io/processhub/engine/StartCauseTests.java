@@ -30,7 +30,7 @@ class StartCauseTests {
 
 	@BeforeEach
 	void start() {
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		this.first = this.cluster.join("m1");
 		this.second = this.cluster.join("m2");
 		this.id = this.cluster.startOn(this.second);

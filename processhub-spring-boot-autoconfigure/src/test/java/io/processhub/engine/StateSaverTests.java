@@ -38,7 +38,7 @@ class StateSaverTests {
 
 	@BeforeEach
 	void join() {
-		this.cluster.durability = Durability.AUTO;
+		this.cluster.durability = Durability.PERIODIC;
 		this.first = this.cluster.join("m1");
 		this.second = this.cluster.join("m2");
 	}

@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
 import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.testing.DurabilitySource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +27,7 @@ class StateVersionTests {
 	private final TestCluster cluster = new TestCluster();
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void stateMovesToANodeWithAHigherVersion(Durability durability) {
 		Member old = join("old", durability, 1);
 		String id = this.cluster.startOn(old);
@@ -38,7 +38,7 @@ class StateVersionTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void stateDoesNotMoveToANodeWithALowerVersion(Durability durability) {
 		Member next = join("new", durability, 2);
 		List<String> ids = start(next);

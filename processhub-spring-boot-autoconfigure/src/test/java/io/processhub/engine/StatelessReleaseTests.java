@@ -8,18 +8,18 @@ package io.processhub.engine;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
+import io.processhub.annotation.Durability;
+import io.processhub.process.When;
+import io.processhub.state.PersistenceSettings;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.testing.DurabilitySource;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-
-import io.processhub.annotation.Durability;
-import io.processhub.process.When;
-import io.processhub.state.PersistenceSettings;
-import io.processhub.supervisor.definition.ProcessType;
-import io.processhub.supervisor.handler.MessageHandlers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,14 +32,14 @@ class StatelessReleaseTests {
 	private final TestCluster cluster = new TestCluster();
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void stateSurvivesMovesAndAFailoverInAReleaseWithoutFields(Durability durability, CapturedOutput output) {
 		assertStateSurvivesRollback(new PersistenceSettings(durability, 2, this.cluster.form, Counter.class::cast));
 		assertThat(output).contains("To delete the state, list its fields in droppedFields");
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "NONE", "AUTO", "CLUSTER" })
+	@EnumSource(names = { "NONE", "PERIODIC", "CLUSTER" })
 	void binaryStateSurvivesInAReleaseThatIsNotHandoverAware(Durability durability, CapturedOutput output) {
 		assertStateSurvivesRollback(new PersistenceSettings(durability, 2, null));
 		assertThat(output).contains("To delete the state, stop the process");

@@ -8,16 +8,15 @@ package io.processhub.engine;
 import java.time.Duration;
 import java.util.List;
 
+import io.processhub.ProcessSpec;
+import io.processhub.annotation.Durability;
+import io.processhub.testing.DurabilitySource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-
-import io.processhub.ProcessSpec;
-import io.processhub.annotation.Durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +35,7 @@ class StaticProcessReconcilerTests {
 	private final TestCluster cluster = new TestCluster();
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void deploymentAndRollbackApplyTheirSettingsOnceThePreviousNodesHaveLeft(Durability durability,
 			CapturedOutput output) {
 		this.cluster.durability = durability;

@@ -207,7 +207,7 @@ class UnopenedStatesTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void rebalanceStartsProcessesThatWaitOnceTheirStateCanBeRead(Durability durability) {
 		this.cluster.durability = durability;
 		start();
@@ -223,7 +223,7 @@ class UnopenedStatesTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void stateThatRestartsCannotRestoreIsReportedUntilOneDoes(Durability durability) {
 		crashUnableToRestore(durability);
 		for (int i = 0; i < 5; i++) {

@@ -31,7 +31,7 @@ final class ExceptionRun implements AutoCloseable {
 	private static final Duration PATIENCE = Duration.ofSeconds(30);
 
 	/**
-	 * After that time, states that are {@code durable = AUTO} are copied, even under
+	 * After that time, states that are {@code durable = PERIODIC} are copied, even under
 	 * load.
 	 */
 	private static final Duration COPIED = Duration.ofSeconds(6);

@@ -64,7 +64,7 @@ final class Ledgers {
 
 	}
 
-	@HubProcess(value = "auto", durable = Durability.AUTO)
+	@HubProcess(value = "auto", durable = Durability.PERIODIC)
 	static class Auto extends Ledger {
 
 	}
@@ -89,7 +89,7 @@ final class Ledgers {
 
 	}
 
-	@HubProcess(value = "auto" + RESTARTS, durable = Durability.AUTO, onError = ErrorPolicy.RESTART)
+	@HubProcess(value = "auto" + RESTARTS, durable = Durability.PERIODIC, onError = ErrorPolicy.RESTART)
 	static class AutoRestarts extends Ledger {
 
 	}
@@ -109,7 +109,7 @@ final class Ledgers {
 
 	}
 
-	@HubProcess(value = "auto" + LOOPS, durable = Durability.AUTO)
+	@HubProcess(value = "auto" + LOOPS, durable = Durability.PERIODIC)
 	static class AutoLoops extends Loop {
 
 	}

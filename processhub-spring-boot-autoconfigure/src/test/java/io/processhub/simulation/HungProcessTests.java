@@ -59,7 +59,7 @@ class HungProcessTests {
 	void typeThatFillsTheLimitOfMovesDoesNotDelayTheDrainOfOtherTypes() {
 		SimulatedMember first = join("first");
 		start(first, "NONE", 2600).forEach((id) -> hang(first, id, Tally.Hang.FUTURE));
-		List<String> healthy = start(first, "AUTO", 20);
+		List<String> healthy = start(first, "PERIODIC", 20);
 		SimulatedMember second = join("second");
 		first.hub().drain("first");
 		run(Duration.ofSeconds(3));
@@ -97,7 +97,7 @@ class HungProcessTests {
 		this.hangTime = Duration.ofSeconds(55);
 		this.plan.unfinishedChange = 100;
 		SimulatedMember first = join("first");
-		String id = start(first, "AUTO", 1).get(0);
+		String id = start(first, "PERIODIC", 1).get(0);
 		run(Duration.ofSeconds(3));
 		this.plan.hangs.put(id, Tally.Hang.HANDLER);
 		CompletableFuture<Long> reply = first.hub().call(id, Tally.HANG, Long.class, Duration.ofMinutes(1));
@@ -112,7 +112,7 @@ class HungProcessTests {
 		this.plan.unfinishedChange = 100;
 		SimulatedMember first = join("first");
 		SimulatedMember second = join("second");
-		start(first, "AUTO", 20);
+		start(first, "PERIODIC", 20);
 		run(Duration.ofSeconds(3));
 		String id = idsOn(first).get(0);
 		hang(first, id, Tally.Hang.HANDLER);
@@ -152,7 +152,7 @@ class HungProcessTests {
 	@Test
 	void blockedReadOfTheFieldsIsNotRepeatedForAProcessWithACheckpoint() {
 		SimulatedMember first = join("first");
-		String id = start(first, "AUTO", 1).get(0);
+		String id = start(first, "PERIODIC", 1).get(0);
 		run(Duration.ofSeconds(3));
 		first.hub().send(id, 1L);
 		hang(first, id, Tally.Hang.HANDLER);
@@ -222,7 +222,7 @@ class HungProcessTests {
 	void hungConstructorsDoNotDelayOtherHotSwaps(int hung, int movedOfTheirType) {
 		this.plan.hotSwap = true;
 		SimulatedMember first = join("first");
-		start(first, "AUTO", 60);
+		start(first, "PERIODIC", 60);
 		List<String> others = start(first, "NONE", 60);
 		this.plan.hungConstructors = hung;
 		SimulatedMember second = join("second");

@@ -24,6 +24,7 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.testing.DurabilitySource;
 
 /**
  * The nodes of one {@link IsolationRun}, with a {@link Tally} type for each durability
@@ -67,7 +68,7 @@ class IsolationPlan extends SimulationPlan {
 	int blockedReads;
 
 	/**
-	 * The number of {@code AUTO} instances whose constructors are due to hang.
+	 * The number of {@code PERIODIC} instances whose constructors are due to hang.
 	 */
 	int hungConstructors;
 
@@ -125,7 +126,7 @@ class IsolationPlan extends SimulationPlan {
 	@Override
 	HubEngine engine(SimulatedMember member, HubEnginePorts ports) {
 		Map<String, ProcessType> types = new TreeMap<>();
-		for (Durability durability : Durability.values()) {
+		for (Durability durability : DurabilitySource.LEVELS) {
 			types.put(durability.name(),
 					new ProcessType(durability.name(), RestartPolicy.PERMANENT, null, null,
 							() -> create(member, durability),
@@ -145,7 +146,7 @@ class IsolationPlan extends SimulationPlan {
 	}
 
 	private Tally create(SimulatedMember member, Durability durability) {
-		if (durability == Durability.AUTO && this.hungConstructors > 0) {
+		if (durability == Durability.PERIODIC && this.hungConstructors > 0) {
 			this.hungConstructors--;
 			this.calls.block(member, hangTime());
 		}

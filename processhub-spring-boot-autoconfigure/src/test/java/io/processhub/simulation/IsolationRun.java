@@ -16,14 +16,14 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.processhub.ProcessInfo;
 import io.processhub.ProcessSpec;
 import io.processhub.SendOptions;
 import io.processhub.StartOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.core.ProcessHubTemplate;
+import io.processhub.testing.DurabilitySource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A rolling deployment of two or three nodes, on each of which handlers, lifecycle
@@ -117,7 +117,7 @@ final class IsolationRun {
 
 	private void startProcesses() {
 		List<ProcessSpec> specs = new ArrayList<>();
-		for (Durability type : Durability.values()) {
+		for (Durability type : DurabilitySource.LEVELS) {
 			IntStream.range(0, PROCESSES_PER_TYPE)
 				.forEach((i) -> specs.add(ProcessSpec.of(type + "-" + i, type.name())));
 		}

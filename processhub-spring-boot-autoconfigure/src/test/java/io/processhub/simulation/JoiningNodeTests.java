@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.annotation.Durability;
+import io.processhub.testing.DurabilitySource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +31,7 @@ class JoiningNodeTests {
 	private final SimulatedWorld world = new SimulatedWorld(1);
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void templateWorksAsSoonAsTheNodeAcceptsProcesses(Durability durability) {
 		SimulatedMember first = startFirstNode(durability);
 		SimulatedCluster cluster = first.cluster();
@@ -83,7 +82,7 @@ class JoiningNodeTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void memberWithoutTheDatabaseLosesItsQuorumIfAPartitionHidesAnAdmission(Durability durability) {
 		SimulatedMember first = startFirstNode(durability);
 		SimulatedCluster cluster = first.cluster();

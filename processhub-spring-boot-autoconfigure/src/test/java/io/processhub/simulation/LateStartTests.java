@@ -10,18 +10,17 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.StartResult;
 import io.processhub.StopOptions;
 import io.processhub.StopResult;
 import io.processhub.annotation.Durability;
+import io.processhub.testing.DurabilitySource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,7 +47,7 @@ class LateStartTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void processThatIsStoppedAfterBothStartsStaysStopped(Durability durability) {
 		Seeds.of(4).forEach((seed) -> {
 			SimulatedCluster cluster = startTwiceInPartition(durability, seed);
@@ -67,7 +66,7 @@ class LateStartTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void processThatIsNotStoppedRunsAfterTheMerge(Durability durability) {
 		Seeds.of(4).forEach((seed) -> {
 			SimulatedCluster cluster = startTwiceInPartition(durability, seed);

@@ -51,7 +51,7 @@ class MergeDirectionTests {
 	}
 
 	@ParameterizedTest(name = "{0}, {1} nodes")
-	@CsvSource({ "AUTO, 2", "NONE, 2", "AUTO, 4", "AUTO, 6" })
+	@CsvSource({ "PERIODIC, 2", "NONE, 2", "PERIODIC, 4", "PERIODIC, 6" })
 	void changesSinceTheFailoverSurviveTheMerge(Durability durability, int nodes) {
 		Set<Boolean> winnerJoined = Seeds.of(4)
 			.mapToObj((seed) -> new Scenario(seed, new StoreQuorumPlan(durability, nodes), nodes).migrateAndCount())
@@ -60,7 +60,7 @@ class MergeDirectionTests {
 	}
 
 	@ParameterizedTest(name = "{0}, {1} nodes")
-	@CsvSource({ "AUTO, 2", "NONE, 2", "AUTO, 4", "AUTO, 6" })
+	@CsvSource({ "PERIODIC, 2", "NONE, 2", "PERIODIC, 4", "PERIODIC, 6" })
 	void changesSinceTheFailoverSurviveIfTheLosersCrashDuringTheMerge(Durability durability, int nodes) {
 		Set<Boolean> winnerJoined = Seeds.of(4)
 			.mapToObj((seed) -> new Scenario(seed, new StoreQuorumPlan(durability, nodes), nodes).crashAndCount())
@@ -71,7 +71,7 @@ class MergeDirectionTests {
 	@ParameterizedTest(name = "{0} nodes, without the type: {1}")
 	@CsvSource({ "2, none", "4, none", "4, n[13]", "4, n[24]" })
 	void startDuringTheMergeDoesNotDuplicateAProcessOfTheWinner(int nodes, String withoutType) {
-		StoreQuorumPlan plan = new StoreQuorumPlan(Durability.AUTO, nodes) {
+		StoreQuorumPlan plan = new StoreQuorumPlan(Durability.PERIODIC, nodes) {
 
 			@Override
 			HubEngine engine(SimulatedMember member, HubEnginePorts ports) {

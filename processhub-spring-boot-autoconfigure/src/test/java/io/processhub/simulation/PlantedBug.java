@@ -162,11 +162,11 @@ enum PlantedBug {
 		}
 	},
 
-	/** The copies of {@code AUTO} processes do not reach the directory. */
+	/** The copies of {@code PERIODIC} processes do not reach the directory. */
 	DROP_THE_COPIES("I4") {
 		@Override
 		Durability durability() {
-			return Durability.AUTO;
+			return Durability.PERIODIC;
 		}
 
 		@Override

@@ -145,7 +145,7 @@ class QuorumSimulationTests {
 
 	@Test
 	void stateIsHandedOverIfAFailoverStartsItsProcessDuringAShutdown() {
-		SimulationPlan plan = QuorumPlan.majority(Durability.AUTO, 3);
+		SimulationPlan plan = QuorumPlan.majority(Durability.PERIODIC, 3);
 		assertThat(SimulationRun.of(plan.course(1799090370), plan).failure()).isNull();
 	}
 
@@ -204,7 +204,7 @@ class QuorumSimulationTests {
 	 */
 	@Test
 	void failoverIsRetriedIfTheClaimFindsTheRecordLost() {
-		SimulationPlan plan = QuorumPlan.majority(Durability.AUTO, 3);
+		SimulationPlan plan = QuorumPlan.majority(Durability.PERIODIC, 3);
 		assertThat(SimulationRun.of(plan.course(1798505171), plan).failure()).isNull();
 	}
 
@@ -223,7 +223,7 @@ class QuorumSimulationTests {
 
 	@Test
 	void defaultProcessContinuesFromARecentCopy() {
-		QuorumPlan plan = QuorumPlan.majority(Durability.AUTO, 3);
+		QuorumPlan plan = QuorumPlan.majority(Durability.PERIODIC, 3);
 		SimulationCheck.assertInvariants(plan.toString(), plan, seeds());
 	}
 

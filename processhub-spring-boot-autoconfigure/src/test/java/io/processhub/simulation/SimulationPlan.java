@@ -87,10 +87,10 @@ class SimulationPlan {
 
 	/**
 	 * Return whether processes are {@code ConflictAware}. The application context does
-	 * not copy such processes with {@code AUTO}.
+	 * not copy such processes with {@code PERIODIC}.
 	 */
 	boolean isConflictAware() {
-		return durability() != Durability.AUTO;
+		return durability() != Durability.PERIODIC;
 	}
 
 	/**

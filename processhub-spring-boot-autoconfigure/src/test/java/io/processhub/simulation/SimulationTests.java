@@ -41,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * its epoch, with the right instances and roles, and every registry equals the
  * directory</li>
  * <li>I4: An instance starts with the state that the previous one handed over or crashed
- * with, or with a recent copy if it is {@code AUTO} and its node was lost. The previous
+ * with, or with a recent copy if it is {@code PERIODIC} and its node was lost. The previous
  * one handles nothing afterwards. An answered call was handled once, and a sent message
  * is not lost without a fault</li>
  * <li>I5: Handlers of an instance do not overlap</li>

@@ -14,13 +14,13 @@ import io.processhub.annotation.Durability;
 
 /**
  * Checks that an instance starts with the state of its predecessor on the same side of
- * the cluster (I4). If the node of the predecessor was lost, an {@code AUTO} process must
+ * the cluster (I4). If the node of the predecessor was lost, a {@code PERIODIC} process must
  * start with a recent copy, and a {@code NONE} process may start without a state.
  */
 final class StateContinuity {
 
 	/**
-	 * How long a cluster without faults may take to copy a changed {@code AUTO} state.
+	 * How long a cluster without faults may take to copy a changed {@code PERIODIC} state.
 	 * After a slow round of copies, the next one follows within five seconds.
 	 */
 	private static final long COPY_MILLIS = 7000;
@@ -93,7 +93,7 @@ final class StateContinuity {
 	}
 
 	private boolean isCopied() {
-		return this.cluster.plan().durability() == Durability.AUTO;
+		return this.cluster.plan().durability() == Durability.PERIODIC;
 	}
 
 	void changed(Ledger.Entry instance) {

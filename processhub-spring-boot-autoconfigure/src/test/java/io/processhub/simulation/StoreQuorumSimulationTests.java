@@ -49,7 +49,7 @@ class StoreQuorumSimulationTests {
 
 	@Test
 	void invariantsHoldWithPeriodicBackups() {
-		StoreQuorumPlan plan = new StoreQuorumPlan(Durability.AUTO, 2);
+		StoreQuorumPlan plan = new StoreQuorumPlan(Durability.PERIODIC, 2);
 		SimulationCheck.assertInvariants(plan.toString(), plan, SEEDS);
 	}
 
@@ -66,7 +66,7 @@ class StoreQuorumSimulationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "AUTO, 1798710725", "CLUSTER, 1798711897" })
+	@CsvSource({ "PERIODIC, 1798710725", "CLUSTER, 1798711897" })
 	void stateOfTheWinnerSurvivesAMergeIntoAPausedNode(Durability durability, long seed) {
 		SimulationPlan plan = new StoreQuorumPlan(durability, 2);
 		assertThat(SimulationRun.of(plan.course(seed), plan).failure()).isNull();
@@ -141,7 +141,7 @@ class StoreQuorumSimulationTests {
 
 	@Test
 	void invariantsHoldIfTheOnlyMemberCannotConfirmTheListAfterAPause() {
-		SimulationPlan plan = new StoreQuorumPlan(Durability.AUTO, 2);
+		SimulationPlan plan = new StoreQuorumPlan(Durability.PERIODIC, 2);
 		assertThat(SimulationRun.of(plan.course(1799497618), plan).failure()).isNull();
 	}
 
@@ -153,13 +153,13 @@ class StoreQuorumSimulationTests {
 
 	@Test
 	void stateOfTheWinnerSurvivesAStartThatRanOnBothSides() {
-		SimulationPlan plan = new StoreQuorumPlan(Durability.AUTO, 2);
+		SimulationPlan plan = new StoreQuorumPlan(Durability.PERIODIC, 2);
 		assertThat(SimulationRun.of(plan.course(1798716023), plan).failure()).isNull();
 	}
 
 	@Test
 	void stateOfTheWinnerSurvivesAPartitionRightAfterTheMerge() {
-		SimulationPlan plan = new StoreQuorumPlan(Durability.AUTO, 2);
+		SimulationPlan plan = new StoreQuorumPlan(Durability.PERIODIC, 2);
 		assertThat(SimulationRun.of(plan.course(1798798592), plan).failure()).isNull();
 	}
 

@@ -105,7 +105,7 @@ class UndetectedLossTests {
 
 	@Test
 	void targetOfAMoveKeepsTheStateIfTheRecordIsLostWhileItStarts() {
-		this.plan.durability = Durability.AUTO;
+		this.plan.durability = Durability.PERIODIC;
 		startProcess();
 		host().hub().move(ID, bystander().name());
 		this.cluster.world()
@@ -146,7 +146,7 @@ class UndetectedLossTests {
 	}
 
 	@ParameterizedTest(name = "{0}, node of the process crashes: {1}")
-	@CsvSource({ "AUTO,false", "AUTO,true", "CLUSTER,false", "CLUSTER,true", "STORE,false", "STORE,true" })
+	@CsvSource({ "PERIODIC,false", "PERIODIC,true", "CLUSTER,false", "CLUSTER,true", "STORE,false", "STORE,true" })
 	void stoppedProcessStaysStoppedIfItsRemovalIsLost(Durability durability, boolean crash) {
 		this.plan.durability = durability;
 		startProcess();

@@ -53,7 +53,7 @@ class OversizedStateTests {
 	@Test
 	void copiesBeyondTheSizeOfABatchAreDeferred() {
 		for (String id : List.of("a", "b", "c", "d")) {
-			start(id, Durability.AUTO);
+			start(id, Durability.PERIODIC);
 			this.fixture.ask(id, 3);
 		}
 		assertThat(copy()).hasSize(2);
@@ -63,7 +63,7 @@ class OversizedStateTests {
 
 	@Test
 	void stateThatCannotBeCopiedIsReportedAndLaterKeptFromGrowing() {
-		start("p", Durability.AUTO);
+		start("p", Durability.PERIODIC);
 		this.fixture.ask("p", 20);
 		assertThat(copy()).isEmpty();
 		assertThat(this.states.unserializable().get("p")).contains("more than the limit of 16777216 bytes");
@@ -82,7 +82,7 @@ class OversizedStateTests {
 
 	@Test
 	void growthIsRefusedEvenIfTheStateExceedsTheMemoryLimit() {
-		start("p", Durability.AUTO);
+		start("p", Durability.PERIODIC);
 		this.fixture.ask("p", 130);
 		copy();
 		this.fixture.ask("p", 1);
@@ -91,7 +91,7 @@ class OversizedStateTests {
 
 	@Test
 	void retriedCallOfARefusedMethodIsNotReportedAsUnhandled() {
-		start("p", Durability.AUTO);
+		start("p", Durability.PERIODIC);
 		this.fixture.ask("p", 130);
 		copy();
 		this.fixture.ask("p", 1);
@@ -103,7 +103,7 @@ class OversizedStateTests {
 
 	@Test
 	void processRecoversWhenATimerShrinksItsState() {
-		start("p", Durability.AUTO);
+		start("p", Durability.PERIODIC);
 		this.fixture.ask("p", 45);
 		copy();
 		this.fixture.advance(Duration.ofMinutes(2));
@@ -113,8 +113,8 @@ class OversizedStateTests {
 
 	@Test
 	void jsonStateIsExportedForAHandoverUpToTwiceTheGrowthLimit() {
-		start("fits", Durability.AUTO);
-		start("excessive", Durability.AUTO);
+		start("fits", Durability.PERIODIC);
+		start("excessive", Durability.PERIODIC);
 		this.fixture.ask("fits", 20);
 		this.fixture.ask("excessive", 81);
 		Map<String, CapturedState> suspended = this.fixture

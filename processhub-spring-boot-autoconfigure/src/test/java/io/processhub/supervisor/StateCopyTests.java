@@ -165,7 +165,7 @@ class StateCopyTests {
 		ProcessType type = this.fixture.type(() -> this.twin, MessageHandlers.forAll((instance, message,
 				context) -> "cell".equals(message) ? ((Instance) context).cell() : ((Twin) instance).handle(message)));
 		return new Activation(new StoredSpec(id, "type", null, RestartPolicy.PERMANENT, 1000, null, Map.of()),
-				checkpointed ? type.withDurability(Durability.AUTO) : type, epoch, 7, null, Replica.FIRST, 0);
+				checkpointed ? type.withDurability(Durability.PERIODIC) : type, epoch, 7, null, Replica.FIRST, 0);
 	}
 
 	static class Twin implements HandoverAware<Object> {

@@ -17,11 +17,11 @@ enum Way {
 
 	STORED_STATE(Codec.STORED, (route, value) -> route.stateFields(value, Durability.STORE)),
 
-	MOVED_STATE_FIELDS(Codec.STORED, (route, value) -> route.stateFields(value, Durability.AUTO)),
+	MOVED_STATE_FIELDS(Codec.STORED, (route, value) -> route.stateFields(value, Durability.PERIODIC)),
 
 	STORED_HANDOVER_STATE(Codec.STORED, (route, value) -> route.handoverState(value, Durability.STORE)),
 
-	MOVED_HANDOVER_STATE(Codec.BETWEEN_NODES, (route, value) -> route.handoverState(value, Durability.AUTO)),
+	MOVED_HANDOVER_STATE(Codec.BETWEEN_NODES, (route, value) -> route.handoverState(value, Durability.PERIODIC)),
 
 	MESSAGE(Codec.BETWEEN_NODES, Route::message),
 

@@ -66,7 +66,7 @@ abstract class DurableCounter implements HandoverAware<DurableCounter.State> {
 
 	}
 
-	@HubProcess(value = "durable-auto", durable = Durability.AUTO)
+	@HubProcess(value = "durable-auto", durable = Durability.PERIODIC)
 	static class Auto extends DurableCounter {
 
 	}

@@ -24,7 +24,7 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Protects the state of {@code AUTO} and {@code NONE} processes when a partition heals
+ * Protects the state of {@code PERIODIC} and {@code NONE} processes when a partition heals
  * under {@code store-quorum}. The side that had the quorum can be the one that joins, so
  * the directory lacks its assignments until its nodes have finished their {@link Rejoin}.
  * A node that has merged or has lost its quorum waits for that before it resumes or takes
@@ -69,7 +69,7 @@ public final class MergeBarrier {
 	 * that state from the store or from a register.
 	 */
 	static boolean protects(@Nullable ProcessType type) {
-		return type != null && (type.durability() == Durability.AUTO || type.durability() == Durability.NONE);
+		return type != null && (type.durability() == Durability.PERIODIC || type.durability() == Durability.NONE);
 	}
 
 	/**

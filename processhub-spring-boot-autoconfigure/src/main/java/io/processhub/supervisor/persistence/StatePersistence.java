@@ -50,8 +50,9 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	 */
 	public static StatePersistence of(CellHandle cell, PersistenceSettings settings) {
 		return switch (settings.durability()) {
+			case AUTO -> throw new IllegalArgumentException("The durability AUTO has not been resolved");
 			case NONE -> new VolatilePersistence(cell);
-			case AUTO -> new PeriodicPersistence(cell);
+			case PERIODIC -> new PeriodicPersistence(cell);
 			case CLUSTER, STORE -> new WriteThroughPersistence(cell, settings.isStored());
 		};
 	}

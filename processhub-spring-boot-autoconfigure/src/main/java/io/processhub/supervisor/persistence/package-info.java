@@ -7,7 +7,7 @@
  * The persistence of a process's state, with one class for each durability mode:
  * <ul>
  * <li>{@code VolatilePersistence} for {@code NONE}</li>
- * <li>{@code PeriodicPersistence} for {@code AUTO}</li>
+ * <li>{@code PeriodicPersistence} for {@code PERIODIC}</li>
  * <li>{@code WriteThroughPersistence} for {@code CLUSTER} and {@code STORE}</li>
  * </ul>
  * <p>

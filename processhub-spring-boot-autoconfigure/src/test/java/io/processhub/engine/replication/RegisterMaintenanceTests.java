@@ -178,7 +178,7 @@ class RegisterMaintenanceTests extends AbstractRegisterTests {
 		form(3);
 		List<Packet> delayed = this.cluster.intercept((packet) -> packet.has(Kind.PUBLISH) && packet.to() == this.c);
 		startOn(this.a);
-		this.cluster.connect(this.a, this.b, this.c, this.cluster.start("d", Durability.AUTO));
+		this.cluster.connect(this.a, this.b, this.c, this.cluster.start("d", Durability.PERIODIC));
 		delayed.get(0).deliver();
 		assertThat(this.c.holders()).isEmpty();
 	}

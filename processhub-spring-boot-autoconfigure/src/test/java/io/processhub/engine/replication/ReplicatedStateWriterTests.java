@@ -28,7 +28,7 @@ class ReplicatedStateWriterTests extends AbstractRegisterTests {
 	private final DirectoryStateWriter directory = mock(DirectoryStateWriter.class, (call) -> this.directoryReply);
 
 	@ParameterizedTest
-	@CsvSource({ "CLUSTER, false", "AUTO, true" })
+	@CsvSource({ "CLUSTER, false", "PERIODIC, true" })
 	void directoryAloneAcknowledgesOnlyWhileTheTypeIsNotReplicated(Durability onNewNode, boolean acknowledged) {
 		form(2);
 		ListInstance owner = startOn(this.a);

@@ -220,7 +220,7 @@ class StateLeaseTests extends AbstractRegisterTests {
 		this.cluster.intercept((packet) -> packet.has(Kind.WRITE) || packet.has(Kind.PREPARE));
 		CompletableFuture<Void> write = owner.append("y");
 		CompletableFuture<ListInstance> start = this.c.activate();
-		this.cluster.connect(this.a, this.b, this.c, this.cluster.start("d", Durability.AUTO));
+		this.cluster.connect(this.a, this.b, this.c, this.cluster.start("d", Durability.PERIODIC));
 		assertThat(write).isCompleted();
 		assertThat(owner.append("z")).isCompleted();
 		assertThat(this.cluster.await(start).state).isEmpty();
@@ -230,7 +230,7 @@ class StateLeaseTests extends AbstractRegisterTests {
 
 	@Test
 	void onlyOneOfTwoInstancesThatPredateTheReplicationGetsALease() {
-		this.cluster.connect(this.a, this.b, this.c, this.cluster.start("d", Durability.AUTO));
+		this.cluster.connect(this.a, this.b, this.c, this.cluster.start("d", Durability.PERIODIC));
 		ListInstance first = startOn(this.a);
 		ListInstance second = startOn(this.c);
 		this.cluster.connect(this.a, this.b, this.c);

@@ -49,12 +49,12 @@ class StateTranscoderTests {
 	private final ProcessType plain = new ProcessType("score", RestartPolicy.PERMANENT, null, null, Object::new,
 			MessageHandlers.forAll((instance, message, context) -> null));
 
-	private final ProcessType released = this.plain.withDurability(Durability.AUTO);
+	private final ProcessType released = this.plain.withDurability(Durability.PERIODIC);
 
 	private final ProcessType stored = this.plain.withDurability(Durability.STORE)
 		.withJsonSerializer(new JsonStateSerializer(new JacksonStoreCodec(), Score.class, Object.class));
 
-	private final ProcessType unstored = this.stored.withDurability(Durability.AUTO);
+	private final ProcessType unstored = this.stored.withDurability(Durability.PERIODIC);
 
 	@Test
 	void stateOfTheStoreIsReadWithoutOne() {

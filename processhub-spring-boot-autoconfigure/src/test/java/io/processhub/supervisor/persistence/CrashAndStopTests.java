@@ -117,7 +117,7 @@ class CrashAndStopTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void replacedInstanceCannotTakeACheckpoint(Durability durability) {
 		this.cell = new TestCell(durability);
 		TestInstance replaced = this.cell.instance;

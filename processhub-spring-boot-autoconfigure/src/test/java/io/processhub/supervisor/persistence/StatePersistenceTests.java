@@ -7,17 +7,17 @@ package io.processhub.supervisor.persistence;
 
 import java.util.concurrent.CompletableFuture;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-
 import io.processhub.annotation.Durability;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
 import io.processhub.store.jackson.JacksonStoreCodec;
+import io.processhub.testing.DurabilitySource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -30,7 +30,7 @@ class StatePersistenceTests {
 	private static final Reminders REMINDERS = Reminders.NONE.with("r", TestCell.reminder(1));
 
 	@ParameterizedTest
-	@CsvSource({ "NONE, false", "AUTO, false", "CLUSTER, true", "STORE, true" })
+	@CsvSource({ "NONE, false", "PERIODIC, false", "CLUSTER, true", "STORE, true" })
 	void outputWaitsOnlyInWriteThroughModes(Durability durability, boolean waits) {
 		TestCell cell = new TestCell(durability);
 		assertThat(cell.persistence.gatesOutput()).isEqualTo(waits);
@@ -43,7 +43,7 @@ class StatePersistenceTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "NONE, true, true", "AUTO, true, true", "CLUSTER, true, false", "STORE, false, false" })
+	@CsvSource({ "NONE, true, true", "PERIODIC, true, true", "CLUSTER, true, false", "STORE, false, false" })
 	void displacedStateIsRetainedUnlessThePersistedOneTakesPrecedence(Durability durability, boolean running,
 			boolean crashed) {
 		TestCell cell = new TestCell(durability);
@@ -54,7 +54,7 @@ class StatePersistenceTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void onlyAStoredProcessIsPassivatedWithReminders(Durability durability) {
 		TestCell cell = new TestCell(durability);
 		assertThat(cell.persistence.canPassivate()).isTrue();
@@ -63,7 +63,7 @@ class StatePersistenceTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "NONE, true", "AUTO, true", "CLUSTER, false", "STORE, false" })
+	@CsvSource({ "NONE, true", "PERIODIC, true", "CLUSTER, false", "STORE, false" })
 	void processThatMovesAfterACrashKeepsUnsavedRemindersOnlyIfItKeepsUnsavedState(Durability durability,
 			boolean kept) {
 		TestCell cell = new TestCell(durability);
@@ -74,7 +74,7 @@ class StatePersistenceTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void checkpointCompletesWithTheOutcomeOfItsWrite(Durability durability) {
 		TestCell cell = new TestCell(durability);
 		CompletableFuture<Void> accepted = cell.checkpoint("a");
@@ -88,7 +88,7 @@ class StatePersistenceTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void checkpointOfAnUnreadableStateIsNotWritten(Durability durability) {
 		TestCell cell = new TestCell(durability);
 		assertThatIllegalStateException().isThrownBy(() -> cell.checkpoint(TestInstance.UNREADABLE));
@@ -96,7 +96,7 @@ class StatePersistenceTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "NONE, ''", "AUTO, initial" })
+	@CsvSource({ "NONE, ''", "PERIODIC, initial" })
 	void remindersAreWrittenAgainIfTheirSnapshotIsLost(Durability durability, String state) {
 		TestCell cell = new TestCell(durability);
 		cell.start(Snapshot.of(null, REMINDERS));
@@ -112,7 +112,7 @@ class StatePersistenceTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "AUTO", "CLUSTER", "STORE" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void instanceIsToldOfACheckpointOnceItsWriteHasBegun(Durability durability) {
 		TestCell cell = new TestCell(durability);
 		assertThat(cell.checkpoint("a")).isNotDone();
@@ -120,7 +120,7 @@ class StatePersistenceTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "NONE, ''", "AUTO, a" })
+	@CsvSource({ "NONE, ''", "PERIODIC, a" })
 	void suspendedProcessHandsOverChangedRemindersUntilAllTheirWritesAreAcknowledged(Durability durability,
 			String state) {
 		TestCell cell = new TestCell(durability);
@@ -142,13 +142,13 @@ class StatePersistenceTests {
 
 	@Test
 	void changedRemindersDoNotOverwriteThePeriodicCheckpointIfNoStateWasCaptured() {
-		TestCell cell = new TestCell(Durability.AUTO);
+		TestCell cell = new TestCell(Durability.PERIODIC);
 		cell.remind("r", TestCell.reminder(1));
 		assertThat(cell.persistence.reminderCheckpoint(Snapshot.EMPTY, cell.instance)).isNull();
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void onlyAStoredProcessRefusesAHandedOverState(Durability durability) {
 		JsonStateSerializer json = new JsonStateSerializer(new JacksonStoreCodec(), String.class, Object.class);
 		assertThat(StatePersistence.acceptsHandover(new PersistenceSettings(durability, 1, json)))
@@ -156,7 +156,7 @@ class StatePersistenceTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@DurabilitySource
 	void everyModeExceptNoneWritesTheState(Durability durability) {
 		assertThat(new TestCell(durability).persistence.writesState()).isEqualTo(durability != Durability.NONE);
 	}
@@ -172,7 +172,7 @@ class StatePersistenceTests {
 
 	@Test
 	void unserializableStateDoesNotOverwriteThePeriodicCheckpoint() {
-		TestCell cell = new TestCell(Durability.AUTO);
+		TestCell cell = new TestCell(Durability.PERIODIC);
 		cell.instance.value = TestInstance.UNSERIALIZABLE;
 		cell.persistence.saveReminders(cell.instance);
 		assertThat(cell.writer.written).isEmpty();
@@ -181,7 +181,7 @@ class StatePersistenceTests {
 
 	@Test
 	void periodicCheckpointIsCurrentFromItsSnapshotUntilItIsLost() {
-		TestCell cell = new TestCell(Durability.AUTO);
+		TestCell cell = new TestCell(Durability.PERIODIC);
 		cell.persistence.onStateChanged();
 		cell.context.changed().clear();
 		assertThat(cell.persistence.isCheckpointCurrent()).isFalse();
