@@ -33,8 +33,9 @@ public enum Durability {
 	 * store, and {@link #CLUSTER} otherwise. A type without state is stored too, so that
 	 * its processes and their reminders survive a full cluster restart.
 	 * <p>
-	 * Two kinds of type with state cannot be stored. A replicated type must name its level,
-	 * and a {@link io.processhub.process.ConflictAware} type is treated as {@link #NONE}.
+	 * Two kinds of type with state cannot be stored. A replicated type must name its
+	 * level, and a {@link io.processhub.process.ConflictAware} type is treated as
+	 * {@link #NONE}.
 	 */
 	AUTO,
 

@@ -11,6 +11,13 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.util.Assert;
+
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
 import io.processhub.StartOptions;
@@ -18,13 +25,6 @@ import io.processhub.annotation.Durability;
 import io.processhub.process.When;
 import io.processhub.supervisor.SupervisorSettings;
 import io.processhub.testing.DurabilitySource;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.EnumSource.Mode;
-
-import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -240,7 +240,7 @@ class CrashedStateTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(mode = Mode.EXCLUDE, names = "NONE")
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void processThatWasGivenUpIsStartedAgainWithItsState(Durability durability) {
 		this.cluster.durability = durability;
 		makeOnlyWithWhatItNeeds();

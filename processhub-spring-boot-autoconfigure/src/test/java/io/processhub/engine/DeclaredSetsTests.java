@@ -11,6 +11,10 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+
 import io.processhub.EnsureFuture;
 import io.processhub.EnsureResult;
 import io.processhub.InvalidProcessException;
@@ -20,9 +24,6 @@ import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.testing.DurabilitySource;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

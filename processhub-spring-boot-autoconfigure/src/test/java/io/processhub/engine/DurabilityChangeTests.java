@@ -14,6 +14,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
 import io.processhub.ProcessInfo;
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
@@ -29,12 +36,6 @@ import io.processhub.state.PersistenceSettings;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.testing.DurabilitySource;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -209,7 +210,8 @@ class DurabilityChangeTests {
 		this.cluster.await(old.hub.start(ProcessSpec.of("a", "other")));
 		this.cluster.kill(old);
 		this.cluster.slots.clear();
-		this.cluster.typeChange = (type) -> type.name().equals("other") ? type : type.withDurability(Durability.PERIODIC);
+		this.cluster.typeChange = (type) -> type.name().equals("other") ? type
+				: type.withDurability(Durability.PERIODIC);
 		Member next = join("next", Durability.STORE);
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(next.hub.processes()).extracting(ProcessInfo::id).containsExactly("a");

@@ -15,6 +15,15 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.util.Assert;
+
 import io.processhub.ProcessSpec;
 import io.processhub.RestartPolicy;
 import io.processhub.annotation.Durability;
@@ -32,14 +41,6 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.testing.DurabilitySource;
 import io.processhub.time.Backoff;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-
-import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -19,6 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
 import io.processhub.FailedReminder;
 import io.processhub.MessageHandlerException;
 import io.processhub.ProcessSpec;
@@ -35,11 +41,6 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandler;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.testing.DurabilitySource;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

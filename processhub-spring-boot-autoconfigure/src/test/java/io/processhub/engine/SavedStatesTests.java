@@ -27,7 +27,7 @@ class SavedStatesTests {
 	private final TestCluster cluster = new TestCluster();
 
 	@ParameterizedTest
-	@EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void anyNodeTellsWhenAStateWasSaved(Durability durability) {
 		this.cluster.durability = durability;
 		Member first = this.cluster.join("m1");

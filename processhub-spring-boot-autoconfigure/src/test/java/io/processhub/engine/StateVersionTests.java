@@ -9,13 +9,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.Durability;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.testing.DurabilitySource;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,7 +53,7 @@ class StateVersionTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void stateOfALostNodeWaitsForANodeWithItsVersion(Durability durability) {
 		Member next = join("new", durability, 2);
 		List<String> ids = start(next);

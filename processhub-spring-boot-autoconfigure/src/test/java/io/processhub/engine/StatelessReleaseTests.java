@@ -8,18 +8,19 @@ package io.processhub.engine;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
-import io.processhub.annotation.Durability;
-import io.processhub.process.When;
-import io.processhub.state.PersistenceSettings;
-import io.processhub.supervisor.definition.ProcessType;
-import io.processhub.supervisor.handler.MessageHandlers;
-import io.processhub.testing.DurabilitySource;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import io.processhub.annotation.Durability;
+import io.processhub.process.When;
+import io.processhub.state.PersistenceSettings;
+import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.testing.DurabilitySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

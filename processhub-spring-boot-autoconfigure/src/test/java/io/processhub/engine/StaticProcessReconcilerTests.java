@@ -8,15 +8,16 @@ package io.processhub.engine;
 import java.time.Duration;
 import java.util.List;
 
-import io.processhub.ProcessSpec;
-import io.processhub.annotation.Durability;
-import io.processhub.testing.DurabilitySource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import io.processhub.ProcessSpec;
+import io.processhub.annotation.Durability;
+import io.processhub.testing.DurabilitySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

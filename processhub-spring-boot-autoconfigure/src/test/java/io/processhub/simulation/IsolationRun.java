@@ -16,6 +16,8 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.ProcessInfo;
 import io.processhub.ProcessSpec;
 import io.processhub.SendOptions;
@@ -23,7 +25,6 @@ import io.processhub.StartOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.core.ProcessHubTemplate;
 import io.processhub.testing.DurabilitySource;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A rolling deployment of two or three nodes, on each of which handlers, lifecycle

@@ -10,6 +10,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.StartResult;
@@ -17,10 +22,6 @@ import io.processhub.StopOptions;
 import io.processhub.StopResult;
 import io.processhub.annotation.Durability;
 import io.processhub.testing.DurabilitySource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

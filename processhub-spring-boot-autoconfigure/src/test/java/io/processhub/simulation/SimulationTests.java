@@ -41,9 +41,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * its epoch, with the right instances and roles, and every registry equals the
  * directory</li>
  * <li>I4: An instance starts with the state that the previous one handed over or crashed
- * with, or with a recent copy if it is {@code PERIODIC} and its node was lost. The previous
- * one handles nothing afterwards. An answered call was handled once, and a sent message
- * is not lost without a fault</li>
+ * with, or with a recent copy if it is {@code PERIODIC} and its node was lost. The
+ * previous one handles nothing afterwards. An answered call was handled once, and a sent
+ * message is not lost without a fault</li>
  * <li>I5: Handlers of an instance do not overlap</li>
  * <li>I6: No node handles messages without a quorum, if one is required</li>
  * <li>I7: No request hangs</li>
@@ -122,7 +122,7 @@ class SimulationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void invariantsHoldWhileStatesAreSaved(Durability durability) {
 		checkInvariants(planWith(durability), seeds() / 3);
 	}

@@ -14,14 +14,14 @@ import io.processhub.annotation.Durability;
 
 /**
  * Checks that an instance starts with the state of its predecessor on the same side of
- * the cluster (I4). If the node of the predecessor was lost, a {@code PERIODIC} process must
- * start with a recent copy, and a {@code NONE} process may start without a state.
+ * the cluster (I4). If the node of the predecessor was lost, a {@code PERIODIC} process
+ * must start with a recent copy, and a {@code NONE} process may start without a state.
  */
 final class StateContinuity {
 
 	/**
-	 * How long a cluster without faults may take to copy a changed {@code PERIODIC} state.
-	 * After a slow round of copies, the next one follows within five seconds.
+	 * How long a cluster without faults may take to copy a changed {@code PERIODIC}
+	 * state. After a slow round of copies, the next one follows within five seconds.
 	 */
 	private static final long COPY_MILLIS = 7000;
 

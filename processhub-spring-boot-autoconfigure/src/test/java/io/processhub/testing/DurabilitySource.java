@@ -11,12 +11,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.List;
 
-import io.processhub.annotation.Durability;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import io.processhub.annotation.Durability;
+
 /**
- * Provides each level of durability. {@link Durability#AUTO} is not a level, because it is
- * resolved to one before the engine sees the process type.
+ * Provides each level of durability. {@link Durability#AUTO} is not a level, because it
+ * is resolved to one before the engine sees the process type.
  */
 @Target({ ElementType.METHOD, ElementType.TYPE })
 @Retention(RetentionPolicy.RUNTIME)

@@ -24,11 +24,11 @@ import io.processhub.engine.view.Nodes;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
- * Protects the state of {@code PERIODIC} and {@code NONE} processes when a partition heals
- * under {@code store-quorum}. The side that had the quorum can be the one that joins, so
- * the directory lacks its assignments until its nodes have finished their {@link Rejoin}.
- * A node that has merged or has lost its quorum waits for that before it resumes or takes
- * over processes. Thread-safe.
+ * Protects the state of {@code PERIODIC} and {@code NONE} processes when a partition
+ * heals under {@code store-quorum}. The side that had the quorum can be the one that
+ * joins, so the directory lacks its assignments until its nodes have finished their
+ * {@link Rejoin}. A node that has merged or has lost its quorum waits for that before it
+ * resumes or takes over processes. Thread-safe.
  */
 public final class MergeBarrier {
 

@@ -15,8 +15,8 @@
  *
  * A writer retries until the write has succeeded or the process instance has ended.
  * <p>
- * The periodic checkpoints of durability {@code PERIODIC} do not use these writers, because
- * many processes may have changed and no reply waits for a checkpoint.
+ * The periodic checkpoints of durability {@code PERIODIC} do not use these writers,
+ * because many processes may have changed and no reply waits for a checkpoint.
  * {@code PeriodicCheckpointer} writes them in batches of limited size, and takes new
  * snapshots if the directory does not reply.
  */

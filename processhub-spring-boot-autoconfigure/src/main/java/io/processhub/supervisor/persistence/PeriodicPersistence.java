@@ -13,8 +13,8 @@ import io.processhub.annotation.Durability;
 import io.processhub.state.Snapshot;
 
 /**
- * The persistence for {@link Durability#PERIODIC}. Replies do not wait for a write. A process
- * whose state may have changed is marked as changed, and the engine periodically
+ * The persistence for {@link Durability#PERIODIC}. Replies do not wait for a write. A
+ * process whose state may have changed is marked as changed, and the engine periodically
  * checkpoints the marked processes in batches. The state is written immediately when the
  * reminders change or the process asks for a checkpoint.
  */

@@ -7,6 +7,11 @@ package io.processhub.supervisor.persistence;
 
 import java.util.concurrent.CompletableFuture;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
 import io.processhub.annotation.Durability;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.PersistenceSettings;
@@ -14,10 +19,6 @@ import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.testing.DurabilitySource;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
