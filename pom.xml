@@ -46,7 +46,6 @@
 		<bouncycastle.version>1.87</bouncycastle.version>
 		<elytron.version>2.9.4.Final</elytron.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
-		<japicmp.version>1.1.0</japicmp.version>
 		<jmh.version>1.37</jmh.version>
 		<mutiny.version>3.3.2</mutiny.version>
 
@@ -103,11 +102,6 @@
 				<version>${spring-boot.version}</version>
 				<type>pom</type>
 				<scope>import</scope>
-			</dependency>
-			<dependency>
-				<groupId>com.github.siom79.japicmp</groupId>
-				<artifactId>japicmp</artifactId>
-				<version>${japicmp.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>com.tngtech.archunit</groupId>

@@ -74,22 +74,6 @@
 
 		<!-- Test -->
 		<dependency>
-			<groupId>com.github.siom79.japicmp</groupId>
-			<artifactId>japicmp</artifactId>
-			<scope>test</scope>
-			<exclusions>
-				<!-- For its reports in XML only; Spring MVC would take them as a wish to answer in XML -->
-				<exclusion>
-					<groupId>jakarta.xml.bind</groupId>
-					<artifactId>jakarta.xml.bind-api</artifactId>
-				</exclusion>
-				<exclusion>
-					<groupId>org.glassfish.jaxb</groupId>
-					<artifactId>jaxb-runtime</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
 			<groupId>org.seleniumhq.selenium</groupId>
 			<artifactId>selenium-chrome-driver</artifactId>
 			<scope>test</scope>
@@ -163,9 +147,6 @@
 				<artifactId>maven-failsafe-plugin</artifactId>
 				<configuration>
 					<systemPropertyVariables>
-						<!-- With which the released version is built -->
-						<maven.home>${maven.home}</maven.home>
-						<sample.hazelcast>${hazelcast.version}</sample.hazelcast>
 						<sample.base-image>${sample.base-image}</sample.base-image>
 						<sample.jar>${project.build.directory}/${project.build.finalName}.jar</sample.jar>
 					</systemPropertyVariables>

@@ -7,22 +7,24 @@ package io.processhub.sample;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.AttributedElement;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.attribute.InnerClassInfo;
+import java.lang.constant.ConstantDescs;
+import java.lang.reflect.AccessFlag;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-
-import javassist.ClassPool;
-import javassist.CtClass;
-import javassist.CtMember;
-import javassist.Modifier;
-import javassist.NotFoundException;
 
 /**
  * Finds the types that programs can be written against: those of the API packages, those
@@ -47,10 +49,7 @@ final class ApiTypes {
 
 	private static final Pattern SHOWN = Pattern.compile("L(io/processhub/[\\w/]+(?:[$.]\\w+)*)");
 
-	private final ClassPool classes = new ClassPool(true);
-
-	private ApiTypes(Path jar) throws NotFoundException {
-		this.classes.appendClassPath(jar.toString());
+	private ApiTypes() {
 	}
 
 	/**
@@ -66,43 +65,70 @@ final class ApiTypes {
 				.map((name) -> name.substring(0, name.length() - ".class".length()))
 				.filter((name) -> PACKAGES.matcher(name).matches())
 				.toList();
-			return new ApiTypes(jar).shown(Stream.concat(names.stream(), BEANS.stream()).toList());
+			return shown(file, Stream.concat(names.stream(), BEANS.stream()).toList());
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		catch (NotFoundException ex) {
-			throw new IllegalStateException(ex);
-		}
 	}
 
-	private Set<String> shown(List<String> roots) throws NotFoundException {
+	private static Set<String> shown(JarFile jar, List<String> roots) throws IOException {
 		Deque<String> open = new ArrayDeque<>(roots);
 		Set<String> found = new HashSet<>();
 		while (!open.isEmpty()) {
-			CtClass type = this.classes.getOrNull(open.remove());
-			if (type != null && isOffered(type.getModifiers()) && found.add(type.getName())) {
-				Stream
-					.of(Stream.of(type.getGenericSignature(), "L" + type.getClassFile().getSuperclass()),
-							Stream.of(type.getClassFile().getInterfaces()).map((name) -> "L" + name),
-							Stream.of(type.getDeclaredFields()).map(ApiTypes::signature),
-							Stream.of(type.getDeclaredMethods()).map(ApiTypes::signature))
-					.flatMap((signatures) -> signatures)
-					.filter(Objects::nonNull)
-					.flatMap((signature) -> SHOWN.matcher(signature.replace('.', '/')).results())
-					.map((match) -> match.group(1).replace('/', '.'))
+			String name = open.remove();
+			JarEntry entry = jar.getJarEntry(name.replace('.', '/') + ".class");
+			if (entry == null || found.contains(name)) {
+				continue;
+			}
+			ClassModel type = ClassFile.of().parse(jar.getInputStream(entry).readAllBytes());
+			if (isOffered(flags(type))) {
+				found.add(name);
+				signatures(type).flatMap((signature) -> SHOWN.matcher(signature).results())
+					.map((match) -> match.group(1).replace('.', '$').replace('/', '.'))
 					.forEach(open::add);
 			}
 		}
 		return found;
 	}
 
-	private static String signature(CtMember member) {
-		return isOffered(member.getModifiers()) ? member.getSignature() + member.getGenericSignature() : "";
+	/**
+	 * Return the modifiers that the source declares, which differ from those of the class
+	 * file for a nested class.
+	 */
+	private static Set<AccessFlag> flags(ClassModel type) {
+		return type.findAttribute(Attributes.innerClasses())
+			.stream()
+			.flatMap((attribute) -> attribute.classes().stream())
+			.filter((nested) -> nested.innerClass().equals(type.thisClass()))
+			.findFirst()
+			.map(InnerClassInfo::flags)
+			.orElseGet(type.flags()::flags);
 	}
 
-	private static boolean isOffered(int modifiers) {
-		return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
+	private static Stream<String> signatures(ClassModel type) {
+		Stream<String> supertypes = Stream.concat(type.superclass().stream(), type.interfaces().stream())
+			.map((supertype) -> supertype.asSymbol().descriptorString());
+		Stream<String> fields = type.fields()
+			.stream()
+			.filter((field) -> isOffered(field.flags().flags()))
+			.map((field) -> field.fieldType().stringValue() + genericSignature(field));
+		Stream<String> methods = type.methods()
+			.stream()
+			.filter((method) -> isOffered(method.flags().flags())
+					&& !method.methodName().equalsString(ConstantDescs.INIT_NAME))
+			.map((method) -> method.methodType().stringValue() + genericSignature(method));
+		return Stream.of(Stream.of(genericSignature(type)), supertypes, fields, methods).flatMap(Function.identity());
+	}
+
+	private static String genericSignature(AttributedElement element) {
+		return element.findAttribute(Attributes.signature())
+			.map((attribute) -> attribute.signature().stringValue())
+			.orElse("");
+	}
+
+	private static boolean isOffered(Set<AccessFlag> flags) {
+		return flags.contains(AccessFlag.PUBLIC) || flags.contains(AccessFlag.PROTECTED);
 	}
 
 }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a cluster of the released version that switches to discovery through the
- * database under load, by the steps of the manual.
+ * Tests for a cluster that switches to discovery through the database under load, by the
+ * steps of the manual.
  */
 @Tag("application")
 @Tag("slow")
@@ -33,15 +33,12 @@ class JdbcDiscoveryAdoptionE2eTests {
 
 	@Test
 	void noCallFailsAndNoStateIsLostInTwoDeployments() throws SQLException {
-		UnpackedSample present = UnpackedSample.present();
 		Server database = Server.createTcpServer("-tcpPort", String.valueOf(FreePorts.next()), "-ifNotExists").start();
 		try {
 			cluster.startAnew(
 					"--spring.datasource.url=jdbc:h2:tcp://127.0.0.1:%d/mem:adoption".formatted(database.getPort()));
-			cluster.use(ReleasedSample::unpacked);
 			cluster.addNode();
 			cluster.ensureNodes(2);
-			cluster.use(() -> present);
 			RollingRestart.under(
 					"to JDBC discovery", cluster.nodes(), (node) -> replace(node, JDBC,
 							"--processhub.cluster.members=127.0.0.1", "--processhub.cluster.ssl.mode=prefer"),

@@ -181,7 +181,7 @@ final class SampleCluster implements BeforeAllCallback, AfterAllCallback, AfterE
 	/**
 	 * Have the nodes that are launched from now on run another version of the
 	 * application.
-	 * @param sample {@code ReleasedSample::unpacked} or {@code UnpackedSample::present}
+	 * @param sample supplies that version
 	 */
 	void use(Supplier<UnpackedSample> sample) {
 		this.sample = sample;

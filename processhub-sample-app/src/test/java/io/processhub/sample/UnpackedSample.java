@@ -81,10 +81,6 @@ final class UnpackedSample {
 		return new UnpackedSample(this.jar, this.directory, classes);
 	}
 
-	boolean isThere() {
-		return Files.exists(this.archive);
-	}
-
 	/**
 	 * Unpack it unless that has been done. Its time does not tell whether it is the same,
 	 * since the build gives all jars one time.
@@ -92,7 +88,7 @@ final class UnpackedSample {
 	private void renew() throws IOException {
 		Path mark = this.directory.resolve("unpacked.md5");
 		String digest = DigestUtils.md5DigestAsHex(Files.readAllBytes(this.jar));
-		if (!isThere() || !Files.exists(mark) || !Files.readString(mark).equals(digest)) {
+		if (!Files.exists(this.archive) || !Files.exists(mark) || !Files.readString(mark).equals(digest)) {
 			unpack();
 			Files.writeString(mark, digest);
 		}

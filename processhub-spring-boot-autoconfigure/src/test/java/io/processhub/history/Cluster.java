@@ -5,7 +5,6 @@
 
 package io.processhub.history;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +19,8 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.util.Assert;
 import org.springframework.util.FileSystemUtils;
 
-import io.processhub.ProcessHubOperations;
 import io.processhub.history.Fault.NetworkFault;
 import io.processhub.history.Fault.NodeFault;
 import io.processhub.history.FaultSchedule.Step;
@@ -44,7 +41,7 @@ final class Cluster implements AutoCloseable {
 
 	private final DatabaseServer database;
 
-	private final SharedClasses current;
+	private final SharedClasses classes;
 
 	private final AtomicInteger starts = new AtomicInteger();
 
@@ -53,42 +50,30 @@ final class Cluster implements AutoCloseable {
 	private final List<Node> nodes = new ArrayList<>();
 
 	/**
-	 * Start the database and the nodes, on the earlier release if the settings have one.
+	 * Start the database and the nodes.
 	 */
 	Cluster(HistorySettings settings, Path directory, Journal journal) throws IOException {
 		this.settings = settings;
 		this.directory = directory;
 		this.network = new Network(settings.nodes());
-		this.current = new SharedClasses(HistoryApplication.class, workDirectory("current"));
-		SharedClasses initial = settings.released().isEmpty() ? this.current : new SharedClasses(
-				HistoryApplication.class, workDirectory("released"), classPathWith(settings.released()));
+		this.classes = new SharedClasses(HistoryApplication.class, workDirectory("classes"));
 		this.database = DatabaseServer.postgresqlAt(Network.address(Fault.DATABASE_HOST));
 		for (int number = 1; number <= settings.nodes(); number++) {
 			String name = Fault.nameOf(number);
-			this.nodes.add(new Node(name, command(initial, number), directory.resolve(name + ".log"), journal));
+			this.nodes.add(new Node(name, command(number), directory.resolve(name + ".log"), journal));
 		}
 		this.nodes.forEach(Node::start);
-	}
-
-	private static List<String> classPathWith(String library) {
-		List<String> entries = new ArrayList<>(
-				List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
-		String marker = ProcessHubOperations.class.getName().replace('.', '/') + ".class";
-		Assert.state(entries.removeIf((entry) -> Files.exists(Path.of(entry, marker))),
-				"The classes of the library are not in a directory");
-		entries.add(library);
-		return entries;
 	}
 
 	private Path workDirectory(String name) throws IOException {
 		return Files.createDirectories(this.directory.resolve("work").resolve(name));
 	}
 
-	private Supplier<List<String>> command(SharedClasses classes, int number) throws IOException {
+	private Supplier<List<String>> command(int number) throws IOException {
 		List<String> options = List.of("-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData",
 				"-Djava.io.tmpdir=" + workDirectory(Fault.nameOf(number)));
 		return () -> this.network.on(number,
-				classes.command(options,
+				this.classes.command(options,
 						Commands.concat(setupArguments(number), "--processhub.cluster.name=history",
 								"--processhub.cluster.port=" + Network.CLUSTER_PORT,
 								"--processhub.cluster.direct-port=" + Network.MESSAGE_PORT,
@@ -159,16 +144,6 @@ final class Cluster implements AutoCloseable {
 				node.start();
 			}
 		}
-	}
-
-	/**
-	 * Shut a node down gracefully, and start it with the current version of the library.
-	 */
-	void upgrade(int number) throws IOException {
-		Node node = this.nodes.get(number - 1);
-		node.end("TERM");
-		node.use(command(this.current, number));
-		node.start();
 	}
 
 	/**

@@ -78,7 +78,7 @@ class FaultScheduleTests {
 
 	@Test
 	void oneOfTwoNodesEndsOnlyBeforeEitherMayHaveContinuedAlone() {
-		HistorySettings settings = new HistorySettings(0, SECONDS, 2, 1, Setup.DATABASE.defaultFaults(), "",
+		HistorySettings settings = new HistorySettings(0, SECONDS, 2, 1, Setup.DATABASE.defaultFaults(),
 				Setup.DATABASE);
 		Set<FaultType> keepTogether = Set.of(FaultType.DATABASE_CUT, FaultType.DATABASE_OUTAGE,
 				FaultType.DATABASE_CRASH, FaultType.MESSAGE_PORT, FaultType.KILL, FaultType.RESTART);
@@ -98,7 +98,7 @@ class FaultScheduleTests {
 
 	private static List<Step> draw(long seed, int nodes, int backupCount) {
 		HistorySettings settings = new HistorySettings(seed, SECONDS, nodes, backupCount, List.of(FaultType.values()),
-				"", Setup.MEMBERS);
+				Setup.MEMBERS);
 		return FaultSchedule.draw(new Random(seed), settings, SECONDS);
 	}
 

@@ -28,8 +28,7 @@ import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.kill.NodeConsole;
 
 /**
- * The application of each node. It also runs on the last release, so it must only use API
- * that has been released.
+ * The application of each node.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @ImportAutoConfiguration({ ConfigurationPropertiesAutoConfiguration.class, LifecycleAutoConfiguration.class,
@@ -69,9 +68,7 @@ final class HistoryApplication {
 	private static String status(ApplicationContext context) {
 		ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
 		HazelcastInstance member = context.getBean(HazelcastInstance.class);
-		// A method reference would be linked to the interface that declares the method,
-		// which the last release does not have
-		long active = hub.nodes().stream().filter((node) -> hub.takesProcesses(node)).count();
+		long active = hub.nodes().stream().filter(hub::takesProcesses).count();
 		return status(member.getCluster().getMembers().size(), active, hub.isPartitioned(),
 				member.getPartitionService().isClusterSafe());
 	}
@@ -86,8 +83,7 @@ final class HistoryApplication {
 			case "remind" ->
 				call(hub, id, new DeliveryProcess.Remind(Long.parseLong(request[3]), Integer.parseInt(request[4])));
 			case "transfer" -> call(hub, id, new DeliveryProcess.Transfer(Long.parseLong(request[3]), request[4]));
-			case "begin" -> call(hub, id, new WorkflowProcess.Begin(request[3],
-					WorkflowTasks.Approval.valueOf(request[4]), Integer.parseInt(request[5])));
+			case "begin" -> call(hub, id, new WorkflowProcess.Begin(request[3], Integer.parseInt(request[4])));
 			case "activate" -> call(hub, id, new DeliveryProcess.GetState());
 			case "inspect" -> inspect(hub, id);
 			case "lookup" -> hub.lookup(id).map((process) -> process.instances().toString()).orElse("unknown");

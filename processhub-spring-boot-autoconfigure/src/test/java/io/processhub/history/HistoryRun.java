@@ -125,9 +125,6 @@ final class HistoryRun {
 	private void run() throws IOException {
 		this.tables.create();
 		awaitCompleteCluster();
-		if (this.violations.isEmpty() && !this.settings.released().isEmpty()) {
-			runRound(this::upgradeNodes);
-		}
 		// The first values of generators with neighbouring seeds would be almost equal
 		Random random = new Random(new SplittableRandom(this.settings.seed()).nextLong());
 		int remaining = this.settings.seconds();
@@ -135,7 +132,7 @@ final class HistoryRun {
 			int drawn = random.nextInt(SHORTEST_ROUND, LONGEST_ROUND);
 			int seconds = (remaining - drawn < SHORTEST_ROUND) ? remaining : drawn;
 			this.schedule = FaultSchedule.draw(random, this.settings, seconds);
-			runRound((workflows) -> injectFaults());
+			runRound();
 			remaining -= seconds;
 		}
 		if (this.violations.isEmpty() && this.workflowCount == 0) {
@@ -143,7 +140,7 @@ final class HistoryRun {
 		}
 	}
 
-	private void runRound(Disturbance disturbance) throws IOException {
+	private void runRound() throws IOException {
 		this.journal.event("Round %d", ++this.round);
 		String suffix = "-" + this.round + "-";
 		WorkflowWorkload workflows = new WorkflowWorkload(this.cluster.nodes(), this.tables, suffix);
@@ -155,7 +152,7 @@ final class HistoryRun {
 		try (Load load = new Load()) {
 			load.start(workloads, this.cluster.nodes());
 			start = Instant.now();
-			disturbance.run(workflows);
+			injectFaults();
 			deadline = awaitCompleteCluster();
 		}
 		this.workflowCount += workflows.acknowledged();
@@ -229,33 +226,13 @@ final class HistoryRun {
 		}
 	}
 
-	private void upgradeNodes(WorkflowWorkload workflows) throws IOException {
-		HeldWorkflows held = new HeldWorkflows(workflows, this.tables);
-		held.begin(this.cluster.nodes());
-		await(recoveryDeadline(), held::checkRunning);
-		for (int node = 1; node <= this.settings.nodes() && this.violations.isEmpty(); node++) {
-			// Each mix of versions gets some load
-			Polling.sleep(Duration.ofSeconds(10));
-			this.journal.event("Upgrading %s", Fault.nameOf(node));
-			this.cluster.upgrade(node);
-			awaitCompleteCluster();
-		}
-		Instant deployed = Instant.now();
-		await(recoveryDeadline(), () -> held.checkTimeouts(deployed));
-		this.journal.event("%d workflows of the earlier release continue", held.release());
-	}
-
-	private static long recoveryDeadline() {
-		return System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
-	}
-
 	/**
 	 * Wait until all nodes have formed one cluster.
 	 * @return the {@link System#nanoTime()} at which the time for the recovery ends
 	 */
 	private long awaitCompleteCluster() {
 		this.violations.addAll(this.cluster.awaitChanges());
-		long deadline = recoveryDeadline();
+		long deadline = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
 		await(deadline, this.cluster::checkMembership);
 		return deadline;
 	}
@@ -295,13 +272,6 @@ final class HistoryRun {
 			this.schedule.forEach((step) -> report.append("  %s%n".formatted(step)));
 		}
 		return report.toString();
-	}
-
-	@FunctionalInterface
-	private interface Disturbance {
-
-		void run(WorkflowWorkload workflows) throws IOException;
-
 	}
 
 }

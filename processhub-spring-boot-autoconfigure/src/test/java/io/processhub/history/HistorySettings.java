@@ -5,8 +5,6 @@
 
 package io.processhub.history;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,22 +21,16 @@ import org.springframework.util.Assert;
  * @param nodes the number of nodes
  * @param backupCount the {@code backup-count} of the cluster
  * @param faults the types of faults to draw from
- * @param released the library jar of an earlier release that the nodes start with, or an
- * empty string
  * @param setup the discovery and the quorum strategy
  */
-record HistorySettings(long seed, int seconds, int nodes, int backupCount, List<FaultType> faults, String released,
-		Setup setup) {
+record HistorySettings(long seed, int seconds, int nodes, int backupCount, List<FaultType> faults, Setup setup) {
 
 	HistorySettings {
 		Assert.isTrue(seconds >= 5, "'history.seconds' must be at least 5");
 		Assert.isTrue(nodes == 3 || nodes == 5 || (setup == Setup.DATABASE && (nodes == 2 || nodes == 4)),
 				"'history.nodes' must be 3 or 5, or from 2 to 5 with the setup DATABASE");
-		Assert.isTrue(released.isEmpty() || setup == Setup.MEMBERS, "'history.released' needs the setup MEMBERS");
 		Assert.isTrue(backupCount > 0 && backupCount <= nodes / 2,
 				"'history.backup-count' must be positive and at most half of the nodes");
-		Assert.isTrue(released.isEmpty() || Files.isRegularFile(Path.of(released)),
-				"'history.released' must be the path of a jar");
 	}
 
 	static HistorySettings fromSystemProperties() {
@@ -47,10 +39,9 @@ record HistorySettings(long seed, int seconds, int nodes, int backupCount, List<
 		String faults = System.getProperty("history.faults", "");
 		return new HistorySettings(Long.getLong("history.seed", System.nanoTime() & 0xFFFFFF),
 				Integer.getInteger("history.seconds", 120), nodes,
-				Integer.getInteger("history.backup-count", (nodes < 5) ? 1 : 2),
-				faults.isEmpty() ? setup.defaultFaults()
-						: Stream.of(faults.split(",")).map(FaultType::valueOf).toList(),
-				System.getProperty("history.released", ""), setup);
+				Integer.getInteger("history.backup-count", (nodes < 5) ? 1 : 2), faults.isEmpty()
+						? setup.defaultFaults() : Stream.of(faults.split(",")).map(FaultType::valueOf).toList(),
+				setup);
 	}
 
 	/**
@@ -63,9 +54,6 @@ record HistorySettings(long seed, int seconds, int nodes, int backupCount, List<
 		if (!this.faults.equals(this.setup.defaultFaults())) {
 			options
 				.add("-Dhistory.faults=" + this.faults.stream().map(FaultType::name).collect(Collectors.joining(",")));
-		}
-		if (!this.released.isEmpty()) {
-			options.add("-Dhistory.released=" + Path.of(this.released).toAbsolutePath());
 		}
 		return options;
 	}

@@ -72,11 +72,7 @@ class HistoryTests {
 			.filter(Files::exists)
 			.map(Path::toString)
 			.toList();
-		List<String> readable = new ArrayList<>(classPath);
-		if (!settings.released().isEmpty()) {
-			readable.add(Path.of(settings.released()).toAbsolutePath().toString());
-		}
-		List<String> command = new ArrayList<>(Sandbox.java(directory, readable));
+		List<String> command = new ArrayList<>(Sandbox.java(directory, classPath));
 		command.addAll(settings.toOptions());
 		command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData",
 				"-XX:+ExitOnOutOfMemoryError", "-cp", String.join(File.pathSeparator, classPath),

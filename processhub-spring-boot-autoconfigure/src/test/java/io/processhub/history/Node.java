@@ -52,7 +52,7 @@ final class Node {
 
 	private final List<Violation> violations = new CopyOnWriteArrayList<>();
 
-	private volatile Supplier<List<String>> command;
+	private final Supplier<List<String>> command;
 
 	private volatile @Nullable NodeJvm jvm;
 
@@ -61,13 +61,6 @@ final class Node {
 		this.command = command;
 		this.log = log;
 		this.journal = journal;
-	}
-
-	/**
-	 * Set the command for the next start.
-	 */
-	void use(Supplier<List<String>> command) {
-		this.command = command;
 	}
 
 	void start() {

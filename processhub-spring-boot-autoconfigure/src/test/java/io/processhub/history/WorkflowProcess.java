@@ -58,7 +58,7 @@ class WorkflowProcess {
 		Duration timeout = Duration.ofSeconds(begin.timeoutSeconds());
 		this.warehouse = begin.warehouse();
 		this.deadline = System.currentTimeMillis() + timeout.toMillis();
-		context.request(new Approve(begin.approval()), timeout);
+		context.request(new Approve(context.id()), timeout);
 		return ++this.starts;
 	}
 
@@ -108,7 +108,7 @@ class WorkflowProcess {
 		this.outcomes.add(new Outcome(step, type, failure.toString()));
 	}
 
-	record Begin(String warehouse, WorkflowTasks.Approval approval, int timeoutSeconds) {
+	record Begin(String warehouse, int timeoutSeconds) {
 
 	}
 

@@ -14,8 +14,7 @@ import io.processhub.history.WorkflowHistory.Effect;
 import io.processhub.history.WorkflowHistory.Step;
 
 /**
- * The tables that the {@link WorkflowTasks} share with the test: their effects, and a
- * gate that holds back approvals.
+ * The table in which the {@link WorkflowTasks} record their effects for the test.
  */
 final class WorkflowTables {
 
@@ -28,7 +27,6 @@ final class WorkflowTables {
 	void create() {
 		// A unique key would hide duplicates
 		this.jdbc.sql("CREATE TABLE EFFECT (WORKFLOW TEXT, STEP TEXT, AMOUNT BIGINT)").update();
-		this.jdbc.sql("CREATE TABLE GATE AS SELECT FALSE AS IS_OPEN, 0 AS ARRIVALS").update();
 	}
 
 	void insert(Effect effect) {
@@ -42,22 +40,6 @@ final class WorkflowTables {
 			.param(workflowPrefix + "%")
 			.query((row, number) -> new Effect(row.getString(1), Step.valueOf(row.getString(2)), row.getLong(3)))
 			.list();
-	}
-
-	void recordArrivalAtGate() {
-		this.jdbc.sql("UPDATE GATE SET ARRIVALS = ARRIVALS + 1").update();
-	}
-
-	int arrivalsAtGate() {
-		return this.jdbc.sql("SELECT ARRIVALS FROM GATE").query(Integer.class).single();
-	}
-
-	void openGate() {
-		this.jdbc.sql("UPDATE GATE SET IS_OPEN = TRUE").update();
-	}
-
-	boolean isGateOpen() {
-		return this.jdbc.sql("SELECT IS_OPEN FROM GATE").query(Boolean.class).single();
 	}
 
 }

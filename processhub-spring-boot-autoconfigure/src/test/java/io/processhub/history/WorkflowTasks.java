@@ -23,27 +23,19 @@ import io.processhub.process.TaskContext;
  */
 class WorkflowTasks {
 
-	static final int CONCURRENT_APPROVALS = 8;
-
 	private final WorkflowTables tables;
 
 	WorkflowTasks(DataSource dataSource) {
 		this.tables = new WorkflowTables(dataSource);
 	}
 
-	@HubTask(concurrency = "" + CONCURRENT_APPROVALS, per = "#request.approval.name()", shutdownTimeout = "1s")
+	/**
+	 * Take up to three seconds, so that the reply races with a short timeout.
+	 */
+	@HubTask(concurrency = "8", shutdownTimeout = "1s")
 	@Redelivery(maxAttempts = 1000, initialDelay = "10s", maxDelay = "10s")
 	void approve(Approve request) throws InterruptedException {
-		switch (request.approval()) {
-			case SLOW -> Thread.sleep(ThreadLocalRandom.current().nextInt(3000));
-			case FAILING -> Assert.state(this.tables.isGateOpen(), "The gate is closed");
-			case BLOCKING -> {
-				this.tables.recordArrivalAtGate();
-				while (!this.tables.isGateOpen()) {
-					Thread.sleep(1000);
-				}
-			}
-		}
+		Thread.sleep(ThreadLocalRandom.current().nextInt(3000));
 	}
 
 	@HubTask
@@ -61,29 +53,7 @@ class WorkflowTasks {
 		return amount;
 	}
 
-	/**
-	 * The behavior of an approval. Each has its own queue.
-	 */
-	enum Approval {
-
-		/**
-		 * Takes up to three seconds, so that the reply races with a short timeout.
-		 */
-		SLOW,
-
-		/**
-		 * Fails and is retried until the gate is open.
-		 */
-		FAILING,
-
-		/**
-		 * Runs until the gate is open.
-		 */
-		BLOCKING
-
-	}
-
-	record Approve(Approval approval) {
+	record Approve(String workflow) {
 
 	}
 

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -22,7 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 import io.processhub.history.Violation.Kind;
 import io.processhub.history.WorkflowHistory.Effect;
 import io.processhub.history.WorkflowHistory.State;
-import io.processhub.history.WorkflowTasks.Approval;
 
 /**
  * Begins one {@link WorkflowProcess} after another through every node.
@@ -52,20 +50,14 @@ final class WorkflowWorkload implements Workload {
 
 	@Override
 	public List<Client> clients(Node node) {
-		return List
-			.of(new Client(Duration.ofSeconds(2), (random) -> begin(node, Approval.SLOW, random.nextInt(1, 10))));
+		return List.of(new Client(Duration.ofSeconds(2), (random) -> begin(node, random.nextInt(1, 10))));
 	}
 
-	/**
-	 * Begin a workflow.
-	 * @return its id, if the call was acknowledged
-	 */
-	Optional<String> begin(Node node, Approval approval, int timeoutSeconds) {
+	private void begin(Node node, int timeoutSeconds) {
 		int number = this.count.getAndIncrement();
 		String id = this.prefix + number;
-		Operation operation = node.ask("begin", id, this.warehouses.get(number % WAREHOUSES), approval, timeoutSeconds);
+		Operation operation = node.ask("begin", id, this.warehouses.get(number % WAREHOUSES), timeoutSeconds);
 		this.begins.put(id, operation);
-		return operation.isAcknowledged() ? Optional.of(id) : Optional.empty();
 	}
 
 	long acknowledged() {
@@ -94,13 +86,6 @@ final class WorkflowWorkload implements Workload {
 			}
 		}
 		return violations;
-	}
-
-	/**
-	 * Return the stored state of a workflow, unless it cannot be read at present.
-	 */
-	Optional<State> state(String id) {
-		return Optional.of(inspect(id)).filter(Operation::isAcknowledged).map(WorkflowWorkload::parseState);
 	}
 
 	private Operation inspect(String id) {

@@ -38,20 +38,10 @@ public final class SharedClasses {
 	 * @param directory where they go
 	 */
 	public SharedClasses(Class<?> main, Path directory) {
-		this(main, directory, List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
-	}
-
-	/**
-	 * Create the archive for nodes that have another class path than this JVM.
-	 * @param main the main class of the nodes
-	 * @param directory the directory for the archive
-	 * @param classPath the class path of the nodes
-	 */
-	public SharedClasses(Class<?> main, Path directory, List<String> classPath) {
 		this.main = main;
 		this.directory = directory;
 		List<String> entries = new ArrayList<>();
-		for (String entry : classPath) {
+		for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
 			Path path = Path.of(entry);
 			// Classes in directories cannot be shared
 			entries.add(Files.isDirectory(path) ? pack(path, entries.size()).toString() : entry);
