@@ -48,18 +48,14 @@ public interface ClusterOperations {
 	 * @return the zone, or an empty optional if the node has none or is not a member of
 	 * the hub
 	 */
-	default Optional<String> zone(HubNode node) {
-		return Optional.empty();
-	}
+	Optional<String> zone(HubNode node);
 
 	/**
 	 * Return the labels of a node.
 	 * @param node the node
 	 * @return the label values by name
 	 */
-	default Map<String, String> labels(HubNode node) {
-		return Map.of();
-	}
+	Map<String, String> labels(HubNode node);
 
 	/**
 	 * Return whether a node accepts processes. A node accepts none while it is joining or
@@ -67,9 +63,7 @@ public interface ClusterOperations {
 	 * @param node the node
 	 * @return whether processes can be placed on the node
 	 */
-	default boolean takesProcesses(HubNode node) {
-		return nodes().contains(node);
-	}
+	boolean takesProcesses(HubNode node);
 
 	/**
 	 * Return whether the hub is running on this node.
@@ -83,21 +77,7 @@ public interface ClusterOperations {
 	 * node. The hub remains usable in the meantime.
 	 * @return whether the placement of processes is changing
 	 */
-	default boolean isRebalancing() {
-		// Delegate to the deprecated isLocked(), because implementations that predate
-		// isRebalancing() implement only isLocked()
-		return isLocked();
-	}
-
-	/**
-	 * Return whether this node is currently moving processes or taking them over from a
-	 * lost node.
-	 * @return the same as {@link #isRebalancing()}
-	 * @deprecated in favor of {@link #isRebalancing()}. The name is misleading, because
-	 * the hub remains usable while processes move
-	 */
-	@Deprecated(since = "0.1.0")
-	boolean isLocked();
+	boolean isRebalancing();
 
 	/**
 	 * Return whether this node is on a side of a network partition that has no quorum.
@@ -159,9 +139,7 @@ public interface ClusterOperations {
 	 * @param node the name or the id of the target node
 	 * @return a future that completes when the process is on the target node
 	 */
-	default CompletableFuture<Void> move(String id, String node) {
-		throw DefaultMethods.notImplemented(this, "move");
-	}
+	CompletableFuture<Void> move(String id, String node);
 
 	/**
 	 * Move all processes off this node, and accept no new ones until {@link #undrain()}
@@ -176,9 +154,7 @@ public interface ClusterOperations {
 	 * handed over}
 	 * @throws HubNotRunningException if the hub is not running on this node
 	 */
-	default CompletableFuture<Void> drain() {
-		throw DefaultMethods.notImplemented(this, "drain");
-	}
+	CompletableFuture<Void> drain();
 
 	/**
 	 * Drain the given node, as {@link #drain()} does for this node.
@@ -186,18 +162,14 @@ public interface ClusterOperations {
 	 * @return a future that completes when all processes that can move have moved
 	 * @throws IllegalArgumentException if the hub has no such node
 	 */
-	default CompletableFuture<Void> drain(String node) {
-		throw DefaultMethods.notImplemented(this, "drain");
-	}
+	CompletableFuture<Void> drain(String node);
 
 	/**
 	 * {@linkplain #drain() Drain} this node with a deadline.
 	 * @param deadline the time after which processes are moved even if they ask to stay
 	 * @return a future that completes when all processes that can move have moved
 	 */
-	default CompletableFuture<Void> drain(Duration deadline) {
-		throw DefaultMethods.notImplemented(this, "drain");
-	}
+	CompletableFuture<Void> drain(Duration deadline);
 
 	/**
 	 * {@linkplain #drain() Drain} the given node with a deadline.
@@ -206,18 +178,14 @@ public interface ClusterOperations {
 	 * @return a future that completes when all processes that can move have moved
 	 * @throws IllegalArgumentException if the hub has no such node
 	 */
-	default CompletableFuture<Void> drain(String node, Duration deadline) {
-		throw DefaultMethods.notImplemented(this, "drain");
-	}
+	CompletableFuture<Void> drain(String node, Duration deadline);
 
 	/**
 	 * Let this node accept processes again after it was drained.
 	 * @return a future that completes when all nodes have been notified
 	 * @throws HubNotRunningException if the hub is not running on this node
 	 */
-	default CompletableFuture<Void> undrain() {
-		throw DefaultMethods.notImplemented(this, "undrain");
-	}
+	CompletableFuture<Void> undrain();
 
 	/**
 	 * Let the given node accept processes again after it was drained.
@@ -225,8 +193,6 @@ public interface ClusterOperations {
 	 * @return a future that completes when all nodes have been notified
 	 * @throws IllegalArgumentException if the hub has no such node
 	 */
-	default CompletableFuture<Void> undrain(String node) {
-		throw DefaultMethods.notImplemented(this, "undrain");
-	}
+	CompletableFuture<Void> undrain(String node);
 
 }

@@ -35,18 +35,6 @@ public record HubEvent(Instant time, Kind kind, HubNode node, @Nullable HubNode 
 	}
 
 	/**
-	 * Create an event in which no process lost its state.
-	 * @param time when the event began
-	 * @param kind the kind of event
-	 * @param node the node on which the processes run after the event
-	 * @param from the node on which the processes ran before, or {@code null}
-	 * @param processes the ids of the processes
-	 */
-	public HubEvent(Instant time, Kind kind, HubNode node, @Nullable HubNode from, List<String> processes) {
-		this(time, kind, node, from, processes, 0);
-	}
-
-	/**
 	 * The kinds of event.
 	 */
 	public enum Kind {

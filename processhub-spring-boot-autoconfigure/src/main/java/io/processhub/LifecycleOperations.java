@@ -68,32 +68,18 @@ public interface LifecycleOperations {
 	}
 
 	/**
-	 * Stop processes. Once the result is available, no node restarts them.
+	 * Stop processes, and optionally {@linkplain StopOptions#withErase erase} them. Once
+	 * the result is available, no node restarts them.
 	 * @param ids the process ids
 	 * @param options the stop options
 	 * @return the result. The future fails with {@link HubPartitionedException} if the
-	 * hub has no quorum, in which case no process was stopped. All other failures are
+	 * hub has no quorum, in which case no process was stopped. The future also fails if
+	 * the messages of an erased process could not be deleted. All other failures are
 	 * reported as {@linkplain StopResult#errors() errors} of the result, such as
 	 * {@link ProcessError.Reason#NOT_FOUND} for an unknown id
 	 * @throws HubNotRunningException if the hub is not running on this node
 	 */
 	StopFuture stop(Collection<String> ids, StopOptions options);
-
-	/**
-	 * {@linkplain #stop(Collection, StopOptions) Stop} processes, and optionally
-	 * {@linkplain StopSettings#withErase erase} them.
-	 * @param ids the process ids
-	 * @param settings the settings, such as
-	 * {@code StopOptions.defaults().withErase(true)}
-	 * @return a future of the result, which also fails if the messages could not be
-	 * deleted
-	 */
-	default StopFuture stop(Collection<String> ids, StopSettings settings) {
-		if (settings instanceof StopOptions options) {
-			return stop(ids, options);
-		}
-		throw DefaultMethods.notImplemented(this, "stop");
-	}
 
 	/**
 	 * Reconcile the processes that have a tag with the given specs, using the default
@@ -130,9 +116,7 @@ public interface LifecycleOperations {
 	 * @throws MessageSerializationException if an argument cannot be serialized
 	 * @throws HubNotRunningException if the hub is not running on this node
 	 */
-	default EnsureFuture ensure(String tag, Collection<ProcessSpec> specs, StartOptions options) {
-		throw DefaultMethods.notImplemented(this, "ensure");
-	}
+	EnsureFuture ensure(String tag, Collection<ProcessSpec> specs, StartOptions options);
 
 	/**
 	 * Stop a process and start it again with the same spec, but without its state and
@@ -143,9 +127,7 @@ public interface LifecycleOperations {
 	 * if the process does not exist
 	 * @throws HubNotRunningException if the hub is not running on this node
 	 */
-	default CompletableFuture<Void> reset(String id) {
-		throw DefaultMethods.notImplemented(this, "reset");
-	}
+	CompletableFuture<Void> reset(String id);
 
 	/**
 	 * Replace the metadata of a process on all nodes.

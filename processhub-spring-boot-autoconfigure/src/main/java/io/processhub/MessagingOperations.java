@@ -40,9 +40,7 @@ public interface MessagingOperations {
 	 * @param replyType the expected type of the reply
 	 * @return the reply, as described for {@link #call(String, Object, Class, Duration)}
 	 */
-	default <R> CompletableFuture<R> call(String id, Object message, Class<R> replyType) {
-		return DefaultMethods.expect(call(id, message), replyType);
-	}
+	<R> CompletableFuture<R> call(String id, Object message, Class<R> replyType);
 
 	/**
 	 * Call a process and return its reply asynchronously. While the process is moving or
@@ -83,11 +81,7 @@ public interface MessagingOperations {
 	 * @return the reply, as described for
 	 * {@link #call(ProcessSpec, Object, Class, Duration)}
 	 */
-	default <R> CompletableFuture<R> call(ProcessSpec spec, Object message) {
-		return DefaultMethods.startIfAbsent(this, spec, StartOptions.defaults())
-			.thenCompose((started) -> this.<R>call(spec.id(), message))
-			.toCompletableFuture();
-	}
+	<R> CompletableFuture<R> call(ProcessSpec spec, Object message);
 
 	/**
 	 * Call a process that replies with the given type, starting it first if it does not
@@ -99,9 +93,7 @@ public interface MessagingOperations {
 	 * @return the reply, as described for
 	 * {@link #call(ProcessSpec, Object, Class, Duration)}
 	 */
-	default <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> replyType) {
-		return DefaultMethods.expect(call(spec, message), replyType);
-	}
+	<R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> replyType);
 
 	/**
 	 * Call a process as {@link #call(String, Object, Class, Duration)} does, starting it
@@ -118,11 +110,7 @@ public interface MessagingOperations {
 	 * failure of the start, such as {@link ProcessStartException} or
 	 * {@link UnknownProcessTypeException}
 	 */
-	default <R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> replyType, Duration timeout) {
-		return DefaultMethods.startIfAbsent(this, spec, StartOptions.defaults().withTimeout(timeout))
-			.thenCompose((started) -> call(spec.id(), message, replyType, timeout))
-			.toCompletableFuture();
-	}
+	<R> CompletableFuture<R> call(ProcessSpec spec, Object message, Class<R> replyType, Duration timeout);
 
 	/**
 	 * Send a one-way message to the active instance of a process. The message is
@@ -146,10 +134,7 @@ public interface MessagingOperations {
 	 * @throws HubPartitionedException if the hub has no quorum
 	 * @throws HubNotRunningException if the hub is not running on this node
 	 */
-	default void send(ProcessSpec spec, Object message) {
-		DefaultMethods.startIfAbsent(this, spec, StartOptions.defaults())
-			.thenAccept((started) -> send(spec.id(), message));
-	}
+	void send(ProcessSpec spec, Object message);
 
 	/**
 	 * Send a durable message, which is kept in the database of the process store until it
@@ -172,9 +157,7 @@ public interface MessagingOperations {
 	 * @throws IllegalStateException if the hub has no message store, or if the active
 	 * transaction is read-only or belongs to another database
 	 */
-	default CompletableFuture<Void> send(String id, Object message, SendOptions options) {
-		throw DefaultMethods.notImplemented(this, "send");
-	}
+	CompletableFuture<Void> send(String id, Object message, SendOptions options);
 
 	/**
 	 * Submit a task that runs as soon as its limits allow.
@@ -195,9 +178,7 @@ public interface MessagingOperations {
 	 * @return a future that completes when the task has been stored
 	 * @throws IllegalArgumentException if no task method accepts the argument
 	 */
-	default CompletableFuture<Void> submit(Object task, SendOptions options) {
-		throw DefaultMethods.notImplemented(this, "submit");
-	}
+	CompletableFuture<Void> submit(Object task, SendOptions options);
 
 	/**
 	 * Cancel a durable message or a task that is delayed or waits for a retry. Its key
@@ -211,9 +192,7 @@ public interface MessagingOperations {
 	 * @return a future of whether such a message was found; {@code false} if the message
 	 * is already due or has been handled
 	 */
-	default CompletableFuture<Boolean> cancelMessage(String key) {
-		throw DefaultMethods.notImplemented(this, "cancelMessage");
-	}
+	CompletableFuture<Boolean> cancelMessage(String key);
 
 	/**
 	 * Return the operations that pause and resume a task.
@@ -221,9 +200,7 @@ public interface MessagingOperations {
 	 * task
 	 * @return the operations
 	 */
-	default TaskOperations tasks(String name) {
-		throw DefaultMethods.notImplemented(this, "tasks");
-	}
+	TaskOperations tasks(String name);
 
 	/**
 	 * Send a one-way message to every instance of a replicated process.
@@ -283,9 +260,7 @@ public interface MessagingOperations {
 	 * @return the client
 	 * @see ProcessReference#as(Class)
 	 */
-	default <T> T client(Class<T> type, String id) {
-		throw DefaultMethods.notImplemented(this, "client");
-	}
+	<T> T client(Class<T> type, String id);
 
 	/**
 	 * Return a {@linkplain #client(Class, String) client} with its own call timeout.
@@ -296,9 +271,7 @@ public interface MessagingOperations {
 	 * @return the client
 	 * @see ProcessReference#withTimeout(Duration)
 	 */
-	default <T> T client(Class<T> type, String id, Duration timeout) {
-		throw DefaultMethods.notImplemented(this, "client");
-	}
+	<T> T client(Class<T> type, String id, Duration timeout);
 
 	/**
 	 * Return a {@linkplain #client(Class, String) client} whose calls start the process
@@ -309,9 +282,7 @@ public interface MessagingOperations {
 	 * @return the client
 	 * @see ProcessReference#withSpec(ProcessSpec)
 	 */
-	default <T> T client(Class<T> type, ProcessSpec spec) {
-		throw DefaultMethods.notImplemented(this, "client");
-	}
+	<T> T client(Class<T> type, ProcessSpec spec);
 
 	/**
 	 * Return a {@linkplain #client(Class, String) client} if the process exists, even if
@@ -325,9 +296,7 @@ public interface MessagingOperations {
 	 * @return the client, or an empty optional if the process does not exist
 	 * @throws ProcessUnavailableException if one of the queries fails
 	 */
-	default <T> Optional<T> clientIfPresent(Class<T> type, String id) {
-		throw DefaultMethods.notImplemented(this, "clientIfPresent");
-	}
+	<T> Optional<T> clientIfPresent(Class<T> type, String id);
 
 	/**
 	 * Return a proxy whose {@code void} methods
@@ -345,8 +314,6 @@ public interface MessagingOperations {
 	 * @return the proxy
 	 * @see ProcessReference#durable(SendOptions)
 	 */
-	default <T> T sender(Class<T> type, String id, SendOptions options) {
-		throw DefaultMethods.notImplemented(this, "sender");
-	}
+	<T> T sender(Class<T> type, String id, SendOptions options);
 
 }

@@ -62,9 +62,7 @@ public interface ProcessReference {
 	 * {@link MessagingOperations#call(String, Object, Class, Duration)}
 	 * @throws UnsupportedOperationException if this reference is durable
 	 */
-	default <R> CompletableFuture<R> call(Object message, Class<R> replyType) {
-		return DefaultMethods.expect(call(message), replyType);
-	}
+	<R> CompletableFuture<R> call(Object message, Class<R> replyType);
 
 	/**
 	 * Call the process with the given timeout.
@@ -108,9 +106,7 @@ public interface ProcessReference {
 	 * @return the result
 	 * @throws IllegalStateException if the process does not have {@code durable = STORE}
 	 */
-	default <R> CompletableFuture<R> result(Class<R> type, Duration timeout) {
-		throw DefaultMethods.notImplemented(this, "result");
-	}
+	<R> CompletableFuture<R> result(Class<R> type, Duration timeout);
 
 	/**
 	 * Return a {@linkplain MessagingOperations#client(Class, String) client} that calls
@@ -120,9 +116,7 @@ public interface ProcessReference {
 	 * @param type an interface that the process class implements
 	 * @return the client
 	 */
-	default <T> T as(Class<T> type) {
-		throw DefaultMethods.notImplemented(this, "as");
-	}
+	<T> T as(Class<T> type);
 
 	/**
 	 * Return a reference whose calls use the given timeout instead of the call timeout of
@@ -131,9 +125,7 @@ public interface ProcessReference {
 	 * @return the new reference
 	 * @throws IllegalStateException if this reference is durable
 	 */
-	default ProcessReference withTimeout(Duration timeout) {
-		throw DefaultMethods.notImplemented(this, "withTimeout");
-	}
+	ProcessReference withTimeout(Duration timeout);
 
 	/**
 	 * Return a reference whose calls and one-way messages start the process if it does
@@ -145,9 +137,7 @@ public interface ProcessReference {
 	 * @throws IllegalStateException if this reference is durable, or refers to a replica
 	 * other than the active instance
 	 */
-	default ProcessReference withSpec(ProcessSpec spec) {
-		throw DefaultMethods.notImplemented(this, "withSpec");
-	}
+	ProcessReference withSpec(ProcessSpec spec);
 
 	/**
 	 * Return a reference for one call that is safe to retry, from any node. The process
@@ -165,9 +155,7 @@ public interface ProcessReference {
 	 * @return the new reference
 	 * @throws IllegalStateException if this reference is durable or one-way
 	 */
-	default ProcessReference withIdempotencyKey(String key) {
-		throw DefaultMethods.notImplemented(this, "withIdempotencyKey");
-	}
+	ProcessReference withIdempotencyKey(String key);
 
 	/**
 	 * Return a reference whose clients do not wait for {@code void} methods. Such a
@@ -176,9 +164,7 @@ public interface ProcessReference {
 	 * Methods that return a value remain calls.
 	 * @return the new reference
 	 */
-	default ProcessReference oneWay() {
-		throw DefaultMethods.notImplemented(this, "oneWay");
-	}
+	ProcessReference oneWay();
 
 	/**
 	 * Return a {@linkplain #durable(SendOptions) durable} reference whose messages are
@@ -211,8 +197,6 @@ public interface ProcessReference {
 	 * @throws IllegalStateException if this reference has a timeout or a spec, or refers
 	 * to a replica other than the active instance
 	 */
-	default ProcessReference durable(SendOptions options) {
-		throw DefaultMethods.notImplemented(this, "durable");
-	}
+	ProcessReference durable(SendOptions options);
 
 }

@@ -57,21 +57,6 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	}
 
 	/**
-	 * Create a spec that requires no node labels.
-	 * @param id the id of the process
-	 * @param type the process type
-	 * @param argument the argument, or {@code null}
-	 * @param restart the restart policy, or {@code null}
-	 * @param shutdownTimeout how long the process may take to stop, or {@code null}
-	 * @param tag the tag, or {@code null}
-	 * @param metadata the key-value pairs
-	 */
-	public ProcessSpec(String id, String type, @Nullable Object argument, @Nullable RestartPolicy restart,
-			@Nullable Duration shutdownTimeout, @Nullable String tag, Map<String, String> metadata) {
-		this(id, type, argument, restart, shutdownTimeout, tag, metadata, Set.of());
-	}
-
-	/**
 	 * Return a spec without an argument that inherits all settings from the process type
 	 * and the hub.
 	 * @param id the id of the process
@@ -79,7 +64,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	 * @return the spec
 	 */
 	public static ProcessSpec of(String id, String type) {
-		return new ProcessSpec(id, type, null, null, null, null, Map.of());
+		return new ProcessSpec(id, type, null, null, null, null, Map.of(), Set.of());
 	}
 
 	/**
@@ -90,7 +75,7 @@ public record ProcessSpec(String id, String type, @Nullable Object argument, @Nu
 	 * @return the spec
 	 */
 	public static ProcessSpec of(String id, String type, @Nullable Object argument) {
-		return new ProcessSpec(id, type, argument, null, null, null, Map.of());
+		return new ProcessSpec(id, type, argument, null, null, null, Map.of(), Set.of());
 	}
 
 	/**

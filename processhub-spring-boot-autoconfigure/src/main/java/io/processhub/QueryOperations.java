@@ -65,18 +65,14 @@ public interface QueryOperations {
 	 * @param value the metadata value
 	 * @return a snapshot of the processes
 	 */
-	default Collection<ProcessInfo> findByMetadata(String key, String value) {
-		return processes().stream().filter((process) -> value.equals(process.metadata().get(key))).toList();
-	}
+	Collection<ProcessInfo> findByMetadata(String key, String value);
 
 	/**
 	 * Run an action for each process of the hub, without copying the registry. Processes
 	 * may be added and removed during the iteration.
 	 * @param action the action to run
 	 */
-	default void forEach(Consumer<? super ProcessInfo> action) {
-		processes().forEach(action);
-	}
+	void forEach(Consumer<? super ProcessInfo> action);
 
 	/**
 	 * Return the number of processes of the hub.
@@ -121,17 +117,13 @@ public interface QueryOperations {
 	 * @return a future of the information, which is empty if the process does not exist,
 	 * if it has not saved its state on its current node, or if that node does not reply
 	 */
-	default CompletableFuture<Optional<StateInfo>> stateInfo(String id) {
-		return CompletableFuture.completedFuture(Optional.empty());
-	}
+	CompletableFuture<Optional<StateInfo>> stateInfo(String id);
 
 	/**
 	 * Return the processes on this node whose state cannot be handed over to another
 	 * node, as detected during their most recent backup or move.
 	 * @return the number of affected processes, and the reasons for some of them
 	 */
-	default StateProblems stateProblems() {
-		return StateProblems.NONE;
-	}
+	StateProblems stateProblems();
 
 }

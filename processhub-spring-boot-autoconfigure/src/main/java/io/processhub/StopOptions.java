@@ -16,11 +16,12 @@ import io.processhub.time.Durations;
  *
  * @param timeout how long to wait for the processes to stop
  * @param disableLogging whether to suppress the log message for the stop
+ * @param erase whether the durable messages of the processes are deleted too
  * @since 0.1.0
  */
-public record StopOptions(Duration timeout, boolean disableLogging) implements StopSettings {
+public record StopOptions(Duration timeout, boolean disableLogging, boolean erase) {
 
-	private static final StopOptions DEFAULTS = new StopOptions(Duration.ofSeconds(10), false);
+	private static final StopOptions DEFAULTS = new StopOptions(Duration.ofSeconds(10), false, false);
 
 	public StopOptions {
 		Assert.notNull(timeout, "'timeout' must not be null");
@@ -29,7 +30,8 @@ public record StopOptions(Duration timeout, boolean disableLogging) implements S
 	}
 
 	/**
-	 * Return the default options: a timeout of ten seconds, with logging.
+	 * Return the default options: a timeout of ten seconds, with logging, and without
+	 * erasure.
 	 * @return the default options
 	 */
 	public static StopOptions defaults() {
@@ -41,9 +43,8 @@ public record StopOptions(Duration timeout, boolean disableLogging) implements S
 	 * @param timeout how long to wait for the processes to stop
 	 * @return the changed copy
 	 */
-	@Override
 	public StopOptions withTimeout(Duration timeout) {
-		return new StopOptions(timeout, this.disableLogging);
+		return new StopOptions(timeout, this.disableLogging, this.erase);
 	}
 
 	/**
@@ -51,9 +52,19 @@ public record StopOptions(Duration timeout, boolean disableLogging) implements S
 	 * @param disableLogging whether to suppress the log message for the stop
 	 * @return the changed copy
 	 */
-	@Override
 	public StopOptions withDisableLogging(boolean disableLogging) {
-		return new StopOptions(this.timeout, disableLogging);
+		return new StopOptions(this.timeout, disableLogging, this.erase);
+	}
+
+	/**
+	 * Return a copy that also deletes all durable messages for the processes, including
+	 * dead letters and the idempotency keys of handled messages and calls. The messages
+	 * are deleted even if a process does not exist or cannot be stopped.
+	 * @param erase whether to erase the processes
+	 * @return the changed copy
+	 */
+	public StopOptions withErase(boolean erase) {
+		return new StopOptions(this.timeout, this.disableLogging, erase);
 	}
 
 }

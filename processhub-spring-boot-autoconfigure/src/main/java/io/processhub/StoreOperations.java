@@ -30,9 +30,7 @@ public interface StoreOperations {
 	 * @param query the filter and the page to return
 	 * @return a future of the page, which is empty if no process type is stored
 	 */
-	default CompletableFuture<StoredPage<StoredProcessInfo>> stored(StoredQuery query) {
-		throw DefaultMethods.notImplemented(this, "stored");
-	}
+	CompletableFuture<StoredPage<StoredProcessInfo>> stored(StoredQuery query);
 
 	/**
 	 * Read the most recently saved state of a process from the database, without
@@ -40,9 +38,7 @@ public interface StoreOperations {
 	 * @param id the process id
 	 * @return a future of the state as JSON, which is empty if no state is stored
 	 */
-	default CompletableFuture<Optional<String>> storedState(String id) {
-		throw DefaultMethods.notImplemented(this, "storedState");
-	}
+	CompletableFuture<Optional<String>> storedState(String id);
 
 	/**
 	 * Read the 100 newest entries in the journal of a process, newest first.
@@ -60,9 +56,7 @@ public interface StoreOperations {
 	 * @param query the process, the order and the page
 	 * @return a future of the page, which is empty if the process has no journal
 	 */
-	default CompletableFuture<StoredPage<JournalEntry>> journal(JournalQuery query) {
-		throw DefaultMethods.notImplemented(this, "journal");
-	}
+	CompletableFuture<StoredPage<JournalEntry>> journal(JournalQuery query);
 
 	/**
 	 * Call {@link io.processhub.process.StateProjection#update} with the stored state of
@@ -75,9 +69,7 @@ public interface StoreOperations {
 	 * {@link ProcessUnavailableException}
 	 * @throws IllegalArgumentException if the type has no projection on this node
 	 */
-	default CompletableFuture<Long> reproject(String type) {
-		throw DefaultMethods.notImplemented(this, "reproject");
-	}
+	CompletableFuture<Long> reproject(String type);
 
 	/**
 	 * Query the database for durable messages that have not been handled, ordered by
@@ -86,9 +78,7 @@ public interface StoreOperations {
 	 * @return a future of the page
 	 * @throws IllegalStateException if the hub has no message store
 	 */
-	default CompletableFuture<StoredPage<MessageInfo>> messages(MessageQuery query) {
-		throw DefaultMethods.notImplemented(this, "messages");
-	}
+	CompletableFuture<StoredPage<MessageInfo>> messages(MessageQuery query);
 
 	/**
 	 * Redrive a failed or delayed durable message: make it due immediately and reset its
@@ -96,9 +86,7 @@ public interface StoreOperations {
 	 * @param messageId the {@linkplain MessageInfo#id() id of the message}
 	 * @return a future of whether such a message existed
 	 */
-	default CompletableFuture<Boolean> repeatMessage(long messageId) {
-		throw DefaultMethods.notImplemented(this, "repeatMessage");
-	}
+	CompletableFuture<Boolean> repeatMessage(long messageId);
 
 	/**
 	 * Delete a durable message together with its idempotency key. A message whose handler
@@ -108,9 +96,7 @@ public interface StoreOperations {
 	 * @param messageId the {@linkplain MessageInfo#id() id of the message}
 	 * @return a future of whether such a message existed
 	 */
-	default CompletableFuture<Boolean> dropMessage(long messageId) {
-		throw DefaultMethods.notImplemented(this, "dropMessage");
-	}
+	CompletableFuture<Boolean> dropMessage(long messageId);
 
 	/**
 	 * List the reminders whose last attempt has failed, for every {@code durable} mode.
@@ -121,9 +107,7 @@ public interface StoreOperations {
 	 * @return a future of the page, which fails if a node or the database does not
 	 * respond
 	 */
-	default CompletableFuture<StoredPage<FailedReminder>> failedReminders(@Nullable String cursor) {
-		throw DefaultMethods.notImplemented(this, "failedReminders");
-	}
+	CompletableFuture<StoredPage<FailedReminder>> failedReminders(@Nullable String cursor);
 
 	/**
 	 * Redrive a failed reminder: make it due immediately and reset its count of attempts.
@@ -131,18 +115,14 @@ public interface StoreOperations {
 	 * @param reminderId the {@linkplain FailedReminder#id() id of the reminder}
 	 * @return a future of whether such a failed reminder existed
 	 */
-	default CompletableFuture<Boolean> repeatReminder(String reminderId) {
-		throw DefaultMethods.notImplemented(this, "repeatReminder");
-	}
+	CompletableFuture<Boolean> repeatReminder(String reminderId);
 
 	/**
 	 * Delete a failed reminder, including its future occurrences.
 	 * @param reminderId the {@linkplain FailedReminder#id() id of the reminder}
 	 * @return a future of whether such a failed reminder existed
 	 */
-	default CompletableFuture<Boolean> dropReminder(String reminderId) {
-		throw DefaultMethods.notImplemented(this, "dropReminder");
-	}
+	CompletableFuture<Boolean> dropReminder(String reminderId);
 
 	/**
 	 * Return how long this node has been waiting for the process store without a
@@ -152,8 +132,6 @@ public interface StoreOperations {
 	 * do not hide blocked writes.
 	 * @return the waiting time; zero if no request is waiting or the hub has no store
 	 */
-	default Duration storeLag() {
-		return Duration.ZERO;
-	}
+	Duration storeLag();
 
 }

@@ -26,8 +26,8 @@ import io.processhub.supervisor.definition.ProcessType;
  *
  * @param target the object that delivers the messages. Its {@code ProcessAddress} also
  * holds the timeout and the spec of this reference
- * @param mode how the clients of this reference treat {@code void} methods and
- * exceptions; ignored if the reference is durable
+ * @param mode how the clients of this reference treat {@code void} methods; ignored if
+ * the reference is durable
  * @param sendOptions the options for durable messages, or {@code null} if the reference
  * is not durable
  * @param idempotencyKey the key of the calls, or {@code null} if they have none
@@ -133,7 +133,7 @@ public record DefaultProcessReference(ReferenceTarget target, Mode mode, @Nullab
 	@Override
 	public <T> T as(Class<T> type) {
 		return (this.sendOptions != null)
-				? ProcessProxy.create(type, new DurableTarget(this.target, type, this.sendOptions), Mode.PLAIN)
+				? ProcessProxy.create(type, new DurableTarget(this.target, type, this.sendOptions), Mode.ONE_WAY)
 				: ProcessProxy.create(type, withKey(this.target), this.mode);
 	}
 

@@ -97,13 +97,13 @@ public final class ProcessProxy implements InvocationHandler {
 	 * @param <T> the type of the interface
 	 * @param type the interface
 	 * @param target the process
-	 * @param mode how {@code void} methods and exceptions are treated
+	 * @param mode how {@code void} methods are treated
 	 * @return the proxy
 	 */
 	public static <T> T create(Class<T> type, Target target, Mode mode) {
 		Assert.notNull(type, "'type' must not be null");
 		Assert.isTrue(type.isInterface(), () -> "'type' must be an interface, but is " + type.getName());
-		if (mode != Mode.PLAIN) {
+		if (!target.isDurable()) {
 			String problem = PROBLEMS.get(type);
 			Assert.isTrue(problem.isEmpty(), problem);
 		}
@@ -131,10 +131,6 @@ public final class ProcessProxy implements InvocationHandler {
 
 	public Mode mode() {
 		return this.mode;
-	}
-
-	private boolean isClient() {
-		return this.mode != Mode.PLAIN;
 	}
 
 	private static String findUnsupportedMethod(Class<?> type) {
@@ -188,10 +184,9 @@ public final class ProcessProxy implements InvocationHandler {
 			return null;
 		}
 		if (returned == CompletableFuture.class || returned == CompletionStage.class) {
-			CompletableFuture<@Nullable Object> reply = this.target.call(message, null);
-			return isClient() ? asDeclared(reply, metadata.returned().getGeneric(0)) : reply;
+			return asDeclared(this.target.call(message, null), metadata.returned().getGeneric(0));
 		}
-		if (isClient() && metadata.streams()) {
+		if (metadata.streams() && !this.target.isDurable()) {
 			Supplier<Flow.Publisher<Object>> stream = () -> new ClientStream(this.target.stream(message),
 					metadata.returned().getGeneric(0), this::unwrap);
 			return Publishers.as(returned, (ReactiveTypes.REACTOR_PRESENT && returned != Flow.Publisher.class)
@@ -290,15 +285,14 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * Return the exception that the caller should see. Except in {@link Mode#PLAIN}, this
-	 * is the exception that the process threw, without the wrapping
-	 * {@link ProcessCallException}. An {@link Error} stays wrapped, because it would look
-	 * like a problem of the calling JVM.
+	 * Return the exception that the caller should see. This is the exception that the
+	 * process threw, without the wrapping {@link ProcessCallException}. An {@link Error}
+	 * stays wrapped, because it would look like a problem of the calling JVM.
 	 */
 	private Throwable unwrap(Throwable failure) {
 		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
 				: failure;
-		if (isClient() && cause instanceof ProcessCallException && cause.getCause() instanceof Exception thrown) {
+		if (cause instanceof ProcessCallException && cause.getCause() instanceof Exception thrown) {
 			return thrown;
 		}
 		return (cause instanceof ProcessHubException) ? cause : failure;
@@ -357,8 +351,8 @@ public final class ProcessProxy implements InvocationHandler {
 	}
 
 	/**
-	 * How a proxy treats {@code void} methods and exceptions. Do not rename the
-	 * constants, because their names are sent between nodes.
+	 * How a proxy treats {@code void} methods. Do not rename the constants, because their
+	 * names are sent between nodes.
 	 */
 	public enum Mode {
 
@@ -371,15 +365,7 @@ public final class ProcessProxy implements InvocationHandler {
 		/**
 		 * Like {@link #CLIENT}, except that {@code void} methods are one-way messages.
 		 */
-		ONE_WAY,
-
-		/**
-		 * {@code void} methods are one-way messages, and streams are not supported. An
-		 * exception of the process stays wrapped in a {@link ProcessCallException}. Used
-		 * for durable messages and by the deprecated {@code ProcessHubOperations.proxy}
-		 * method.
-		 */
-		PLAIN
+		ONE_WAY
 
 	}
 

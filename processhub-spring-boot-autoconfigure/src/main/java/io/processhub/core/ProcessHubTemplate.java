@@ -40,7 +40,6 @@ import io.processhub.StateInfo;
 import io.processhub.StateProblems;
 import io.processhub.StopFuture;
 import io.processhub.StopOptions;
-import io.processhub.StopSettings;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
@@ -130,14 +129,6 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 		Assert.notNull(ids, "'ids' must not be null");
 		Assert.notNull(options, "'options' must not be null");
 		return new StopFuture(this.engine.stopProcesses(ids, options));
-	}
-
-	@Override
-	public StopFuture stop(Collection<String> ids, StopSettings settings) {
-		Assert.notNull(ids, "'ids' must not be null");
-		Assert.notNull(settings, "'settings' must not be null");
-		StopOptions options = new StopOptions(settings.timeout(), settings.disableLogging());
-		return settings.erase() ? new StopFuture(this.engine.eraseProcesses(ids, options)) : stop(ids, options);
 	}
 
 	@Override
@@ -328,13 +319,6 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	}
 
 	@Override
-	@Deprecated(since = "0.1.0")
-	public <T> T proxy(Class<T> type, String id) {
-		Assert.notNull(id, "'id' must not be null");
-		return ProcessProxy.create(type, target(ProcessAddress.of(id)), Mode.PLAIN);
-	}
-
-	@Override
 	public <T> T client(Class<T> type, String id) {
 		return reference(id).as(type);
 	}
@@ -384,12 +368,6 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 		Assert.notNull(key, "'key' must not be null");
 		Assert.notNull(value, "'value' must not be null");
 		return this.engine.withMetadata(key, value);
-	}
-
-	@Override
-	@Deprecated(since = "0.1.0")
-	public Map<String, ProcessInfo> dump() {
-		return this.engine.dump();
 	}
 
 	@Override
@@ -458,13 +436,7 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 
 	@Override
 	public boolean isRebalancing() {
-		return this.engine.isLocked();
-	}
-
-	@Override
-	@Deprecated(since = "0.1.0")
-	public boolean isLocked() {
-		return isRebalancing();
+		return this.engine.isRebalancing();
 	}
 
 	@Override

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -292,12 +291,10 @@ public final class HubEngine {
 	}
 
 	public CompletableFuture<StopResult> stopProcesses(Collection<String> ids, StopOptions options) {
-		return delete(ids, (hub) -> hub.commands.stop(ids, options, stopRecorder(hub, "stop")));
-	}
-
-	public CompletableFuture<StopResult> eraseProcesses(Collection<String> ids, StopOptions options) {
-		return delete(ids, (hub) -> (hub.durable != null) ? result(hub, hub.durable.eraser().erase(ids, options))
-				: hub.commands.stop(ids, options));
+		return delete(ids,
+				(hub) -> (options.erase() && hub.durable != null)
+						? result(hub, hub.durable.eraser().erase(ids, options))
+						: hub.commands.stop(ids, options, stopRecorder(hub, "stop")));
 	}
 
 	public CompletableFuture<EnsureResult> ensureProcesses(String tag, Collection<ProcessSpec> specs,
@@ -572,12 +569,6 @@ public final class HubEngine {
 		return read((hub) -> hub.lookup.infos(hub.registry.withMetadata(key, value)), List.of());
 	}
 
-	public Map<String, ProcessInfo> dump() {
-		Map<String, ProcessInfo> dump = new LinkedHashMap<>();
-		forEach((process) -> dump.put(process.id(), process));
-		return dump;
-	}
-
 	public int size() {
 		return read((hub) -> hub.registry.size(), 0);
 	}
@@ -635,7 +626,7 @@ public final class HubEngine {
 		return hub != null && hub.isUp();
 	}
 
-	public boolean isLocked() {
+	public boolean isRebalancing() {
 		NodeSession hub = this.running;
 		return hub != null && (!hub.isUp() || hub.parts().reconciler.isWorking());
 	}

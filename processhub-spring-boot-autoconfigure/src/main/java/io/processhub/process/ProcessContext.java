@@ -99,9 +99,7 @@ public interface ProcessContext {
 	 * Return the reason why this instance was started.
 	 * @return the cause
 	 */
-	default ProcessStart startCause() {
-		return ProcessStart.CREATED;
-	}
+	ProcessStart startCause();
 
 	/**
 	 * Return whether this instance received the state of a previous instance, for example
@@ -110,9 +108,7 @@ public interface ProcessContext {
 	 * lost.
 	 * @return whether state was restored
 	 */
-	default boolean isStateRestored() {
-		return false;
-	}
+	boolean isStateRestored();
 
 	/**
 	 * Return a reference to this process. The reference can be passed to other processes
@@ -142,9 +138,7 @@ public interface ProcessContext {
 	 * cancelled a durable message or a task; or if a {@code CLUSTER} or {@code STORE}
 	 * process has crashed, as after the rollback of an earlier checkpoint
 	 */
-	default CompletableFuture<Void> checkpoint() {
-		throw new UnsupportedOperationException("checkpoint() is not implemented by " + getClass().getName());
-	}
+	CompletableFuture<Void> checkpoint();
 
 	/**
 	 * Schedule a {@linkplain #remind(String, When, Object) reminder} that fires after a
@@ -188,26 +182,20 @@ public interface ProcessContext {
 	 * instances, or already has 1,000 reminders
 	 * @throws io.processhub.MessageHandlerException if no handler accepts the message
 	 */
-	default void remind(String name, When when, Object message) {
-		throw new UnsupportedOperationException("remind() is not implemented by " + getClass().getName());
-	}
+	void remind(String name, When when, Object message);
 
 	/**
 	 * Cancel a reminder.
 	 * @param name the name of the reminder
 	 * @return whether a reminder with that name existed
 	 */
-	default boolean cancelReminder(String name) {
-		throw new UnsupportedOperationException("cancelReminder() is not implemented by " + getClass().getName());
-	}
+	boolean cancelReminder(String name);
 
 	/**
 	 * Return the next due time of each reminder of this process.
 	 * @return the due times by reminder name
 	 */
-	default Map<String, Instant> reminders() {
-		return Map.of();
-	}
+	Map<String, Instant> reminders();
 
 	/**
 	 * End this process normally after the current handler has returned. A
@@ -256,17 +244,13 @@ public interface ProcessContext {
 	 * no key; {@code #} followed by the id for any other message that has no key; empty
 	 * if no durable message is being handled
 	 */
-	default Optional<String> messageKey() {
-		return Optional.empty();
-	}
+	Optional<String> messageKey();
 
 	/**
 	 * Return the number of the current attempt to handle a durable message.
 	 * @return the number, starting at 1; also 1 if no durable message is being handled
 	 */
-	default int attempt() {
-		return 1;
-	}
+	int attempt();
 
 	/**
 	 * Send a durable request to a process. The request is committed together with the
@@ -283,9 +267,7 @@ public interface ProcessContext {
 	 * @throws io.processhub.MessageSerializationException if the request cannot be stored
 	 * as JSON
 	 */
-	default void request(String id, Object message) {
-		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
-	}
+	void request(String id, Object message);
 
 	/**
 	 * Send a {@linkplain #request(String, Object) request} with a timeout. When the
@@ -298,9 +280,7 @@ public interface ProcessContext {
 	 * @throws IllegalStateException if this process has no {@code @OnFailure} method for
 	 * the request
 	 */
-	default void request(String id, Object message, Duration timeout) {
-		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
-	}
+	void request(String id, Object message, Duration timeout);
 
 	/**
 	 * Send a {@linkplain #request(String, Object) request} to a
@@ -308,9 +288,7 @@ public interface ProcessContext {
 	 * @param task the argument of the method
 	 * @throws IllegalArgumentException if no task method accepts the argument
 	 */
-	default void request(Object task) {
-		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
-	}
+	void request(Object task);
 
 	/**
 	 * Send a {@linkplain #request(String, Object, Duration) request with a timeout} to a
@@ -318,9 +296,7 @@ public interface ProcessContext {
 	 * @param task the argument of the method
 	 * @param timeout how long to wait for the reply
 	 */
-	default void request(Object task, Duration timeout) {
-		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
-	}
+	void request(Object task, Duration timeout);
 
 	/**
 	 * Send a {@linkplain #request(String, Object) request} that can be
@@ -331,9 +307,7 @@ public interface ProcessContext {
 	 * @throws IllegalStateException if the store or a node of the hub does not support
 	 * cancellation
 	 */
-	default void request(String id, Object message, RequestOptions options) {
-		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
-	}
+	void request(String id, Object message, RequestOptions options);
 
 	/**
 	 * Send a {@linkplain #request(String, Object, RequestOptions) request with options}
@@ -341,9 +315,7 @@ public interface ProcessContext {
 	 * @param task the argument of the method
 	 * @param options the name and further options
 	 */
-	default void request(Object task, RequestOptions options) {
-		throw new UnsupportedOperationException("request() is not implemented by " + getClass().getName());
-	}
+	void request(Object task, RequestOptions options);
 
 	/**
 	 * Cancel the open requests that this process has made under a name, if there are any.
@@ -354,9 +326,7 @@ public interface ProcessContext {
 	 * @param name the {@linkplain RequestOptions#named name} of the requests
 	 * @throws IllegalStateException unless called where a request can be made
 	 */
-	default void cancelRequest(String name) {
-		throw new UnsupportedOperationException("cancelRequest() is not implemented by " + getClass().getName());
-	}
+	void cancelRequest(String name);
 
 	/**
 	 * Return the number of requests for which this process has received neither a reply
@@ -364,9 +334,7 @@ public interface ProcessContext {
 	 * method, the number excludes the request that is being handled.
 	 * @return the number of requests, with or without options
 	 */
-	default int openRequests() {
-		return 0;
-	}
+	int openRequests();
 
 	/**
 	 * Set the result of this process, unless it already has one. The result is committed
@@ -381,9 +349,7 @@ public interface ProcessContext {
 	 * @throws io.processhub.MessageSerializationException if the value cannot be stored
 	 * as JSON of at most 1 MB
 	 */
-	default boolean complete(@Nullable Object value) {
-		throw new UnsupportedOperationException("complete() is not implemented by " + getClass().getName());
-	}
+	boolean complete(@Nullable Object value);
 
 	/**
 	 * Set the {@linkplain #complete result} of this process to a failure, unless it
@@ -394,10 +360,7 @@ public interface ProcessContext {
 	 * @throws IllegalStateException unless called on the thread of a handler that may
 	 * change the state of a process with {@code durable = STORE}
 	 */
-	default boolean completeExceptionally(Throwable exception) {
-		throw new UnsupportedOperationException(
-				"completeExceptionally() is not implemented by " + getClass().getName());
-	}
+	boolean completeExceptionally(Throwable exception);
 
 	/**
 	 * Return the last item that a subscriber received before its stream was interrupted.
@@ -409,9 +372,7 @@ public interface ProcessContext {
 	 * @return the last item that the subscriber received, or an empty optional if it has
 	 * received none
 	 */
-	default <T> Optional<T> lastItem(Class<T> type) {
-		return Optional.empty();
-	}
+	<T> Optional<T> lastItem(Class<T> type);
 
 	/**
 	 * Return a future that completes when the caller no longer waits for the reply to the
@@ -421,8 +382,6 @@ public interface ProcessContext {
 	 * @return the future, which never completes if the reply is sent first or if no call
 	 * is being handled
 	 */
-	default CompletableFuture<Void> callCancelled() {
-		return new CompletableFuture<>();
-	}
+	CompletableFuture<Void> callCancelled();
 
 }

@@ -34,8 +34,6 @@ public interface TaskContext {
 	 * from any thread.
 	 * @return whether this attempt has been cancelled
 	 */
-	default boolean isCancelled() {
-		return false;
-	}
+	boolean isCancelled();
 
 }

@@ -73,13 +73,4 @@ public interface MessageTransaction {
 	 */
 	@Nullable String name();
 
-	/**
-	 * Run an action if the whole transaction is rolled back, or its commit fails.
-	 * @param action runs on the thread of the transaction
-	 * @deprecated ProcessHub no longer calls this method. Use the result of {@link #add}
-	 * instead.
-	 */
-	@Deprecated(forRemoval = true)
-	void unlessCommitted(Runnable action);
-
 }

@@ -5,30 +5,23 @@
 
 package io.processhub.supervisor;
 
-import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
-import io.processhub.ProcessReference;
-import io.processhub.ProcessRole;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.directory.StoredSpec;
 import io.processhub.process.HandoverAware;
-import io.processhub.process.ProcessContext;
-import io.processhub.process.ProcessTimer;
 import io.processhub.state.EncodedState;
-import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.Snapshot;
 import io.processhub.state.StateAccess;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Restores a stored state into a temporary object of a process class, without starting
- * the process. As the context of that object, this class only describes the process.
+ * the process.
  *
  * @param hub the hub id
  * @param node this node
@@ -36,8 +29,7 @@ import io.processhub.supervisor.definition.ProcessType;
  * @param spec the spec of the process
  * @param codec the codec between nodes
  */
-public record DetachedInstance(String hub, HubNode node, ProcessType processType, StoredSpec spec,
-		PayloadCodec codec) implements ProcessContext {
+public record DetachedInstance(String hub, HubNode node, ProcessType processType, StoredSpec spec, PayloadCodec codec) {
 
 	/**
 	 * Pass an object with the state of a snapshot to an action, unless the state is that
@@ -81,7 +73,8 @@ public record DetachedInstance(String hub, HubNode node, ProcessType processType
 
 	private Object create() {
 		try {
-			Object bean = this.processType.factory().create(this);
+			Object bean = this.processType.factory()
+				.create(new DetachedContext(this.hub, this.node, this.processType, this.spec, this.codec));
 			StateAccess fields = this.processType.states().access();
 			if (fields != null) {
 				fields.check(bean);
@@ -89,7 +82,8 @@ public record DetachedInstance(String hub, HubNode node, ProcessType processType
 			return bean;
 		}
 		catch (Exception ex) {
-			throw new IllegalStateException("Cannot create an instance of type '%s'".formatted(type()), ex);
+			throw new IllegalStateException(
+					"Cannot create an instance of type '%s'".formatted(this.processType.currentName()), ex);
 		}
 	}
 
@@ -98,73 +92,4 @@ public record DetachedInstance(String hub, HubNode node, ProcessType processType
 		return (state != null) ? this.processType.serializer(this.codec).encode(state) : null;
 	}
 
-	@Override
-	public String id() {
-		return this.spec.id();
-	}
-
-	@Override
-	public String type() {
-		return this.processType.currentName();
-	}
-
-	@Override
-	public @Nullable Object argument() {
-		byte[] argument = this.spec.argument();
-		return (argument != null)
-				? JsonStateSerializer.readArgument(this.processType.states().json(), argument, this.codec::decode)
-				: null;
-	}
-
-	@Override
-	public <T> T argument(Class<T> type) {
-		return type.cast(Objects.requireNonNull(argument(), "The process has no argument"));
-	}
-
-	@Override
-	public @Nullable String tag() {
-		return this.spec.tag();
-	}
-
-	@Override
-	public Map<String, String> metadata() {
-		return this.spec.metadata();
-	}
-
-	@Override
-	public long epoch() {
-		return 0;
-	}
-
-	@Override
-	public ProcessRole role() {
-		return ProcessRole.PASSIVE;
-	}
-
-	@Override
-	public ProcessReference self() {
-		throw new IllegalStateException(
-				"An object that is created for a projection, or to inspect a passivated process, "
-						+ "cannot receive messages; call self() in started() or in a handler");
-	}
-
-	@Override
-	public void stop() {
-
-	}
-
-	@Override
-	public ProcessTimer scheduleOnce(Duration delay, Object message) {
-		return Instance.NO_TIMER;
-	}
-
-	@Override
-	public ProcessTimer scheduleAtFixedRate(Duration initialDelay, Duration period, Object message) {
-		return Instance.NO_TIMER;
-	}
-
-	@Override
-	public ProcessTimer scheduleWithFixedDelay(Duration initialDelay, Duration delay, Object message) {
-		return Instance.NO_TIMER;
-	}
 }

@@ -130,7 +130,7 @@ final class InMemoryHub {
 	boolean isSettled() {
 		List<HubEngine> running = this.nodes.stream().map(InMemoryNode::engine).filter(HubEngine::isAlive).toList();
 		return running.stream()
-			.allMatch((engine) -> !engine.isLocked() && engine.nodes().size() == running.size()
+			.allMatch((engine) -> !engine.isRebalancing() && engine.nodes().size() == running.size()
 					&& (engine.isPartitioned() || isPlaced(engine)));
 	}
 

@@ -54,7 +54,7 @@ record InMemoryNode(InMemoryMember member, HubEngine engine) {
 		ProcessInfo process = this.engine.lookup(id);
 		if (process == null) {
 			return "There is no process '%s' in hub '%s'. Its processes are %s.".formatted(id, this.engine.hubId(),
-					this.engine.dump().keySet());
+					this.engine.processes().stream().map(ProcessInfo::id).toList());
 		}
 		return "Process '%s' of hub '%s' is not up on node '%s': it is %s on node '%s', and may be between a crash and the "
 			.formatted(id, this.engine.hubId(), name(), process.instance().state(), process.node().name()) + "restart.";

@@ -143,13 +143,6 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 	}
 
 	@Override
-	@Deprecated(forRemoval = true)
-	@SuppressWarnings("removal")
-	public void unlessCommitted(Runnable action) {
-		TransactionEnd.unlessCommitted(action);
-	}
-
-	@Override
 	public CompletionStage<Boolean> end() {
 		DeferredWrites.of(this.store).add(this);
 		return TransactionEnd.next().whenComplete((committed, unknown) -> {

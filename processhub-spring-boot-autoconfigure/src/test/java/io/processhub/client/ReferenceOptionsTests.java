@@ -243,18 +243,6 @@ class ReferenceOptionsTests {
 			.withCauseInstanceOf(MessageHandlerException.class);
 	}
 
-	@Test
-	@SuppressWarnings("deprecation")
-	void deprecatedMethodsStillWork() {
-		start();
-		Journal journal = this.hub.proxy(Journal.class, "journal");
-		journal.add("a");
-		assertThat(journal.entries()).containsExactly("a");
-		this.tester.awaitQuiet();
-		assertThat(this.hub.dump()).containsOnlyKeys("journal");
-		assertThat(this.hub.isLocked()).isFalse();
-	}
-
 	private ProcessReference start() {
 		return this.hub.start(SPEC).join().orThrow().reference();
 	}

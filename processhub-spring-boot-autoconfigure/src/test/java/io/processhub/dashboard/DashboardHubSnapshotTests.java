@@ -153,7 +153,7 @@ class DashboardHubSnapshotTests {
 	}
 
 	private static HubEvent takeover(Instant time, String... processes) {
-		return new HubEvent(time, HubEvent.Kind.TAKEN_OVER, TWO, ONE, List.of(processes));
+		return new HubEvent(time, HubEvent.Kind.TAKEN_OVER, TWO, ONE, List.of(processes), 0);
 	}
 
 }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -148,7 +149,7 @@ class DashboardServletTests {
 	@Test
 	void processIsShownWithoutTheValueOfItsArgument() throws IOException {
 		ProcessSpec spec = new ProcessSpec("<b>", "device", "secret", RestartPolicy.TRANSIENT, Duration.ofSeconds(3),
-				"fleet", Map.of());
+				"fleet", Map.of(), Set.of());
 		this.hub.processes.put("<b>", new FakeProcess("<b>", Map.of("owner", "\"me\""),
 				List.of(new ProcessInstance(TWO, ProcessRole.ACTIVE, 1L << 60, ProcessState.RUNNING, 2)), spec));
 		this.hub.history

@@ -36,6 +36,7 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.integration.Cart.SoldOutException;
 import io.processhub.integration.Cart.ThreadException;
+import io.processhub.supervisor.handler.MethodInvocation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -183,11 +184,12 @@ class ClientIntegrationTests {
 	}
 
 	@Test
-	@SuppressWarnings("deprecation")
-	void callFailsWithTheExceptionAsItsCause() {
+	void callFailsWithTheExceptionAsItsCause() throws NoSuchMethodException {
+		MethodInvocation checkOut = MethodInvocation.of(Cart.class, Cart.class.getMethod("checkOut", String.class),
+				new Object[] { "" });
 		String id = startOnTheFirstNode("cause");
 		for (ProcessHubOperations hub : List.of(here, there)) {
-			assertThat(hub.proxy(Cart.class, id).checkOut("")).failsWithin(Duration.ofSeconds(10))
+			assertThat(hub.call(id, checkOut)).failsWithin(Duration.ofSeconds(10))
 				.withThrowableOfType(ExecutionException.class)
 				.withCauseInstanceOf(ProcessCallException.class)
 				.withRootCauseInstanceOf((hub == here) ? IllegalStateException.class : Exception.class)

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -334,7 +335,7 @@ class HubIntegrationTests {
 		refused(InvalidProcessException.class, fine, counter("x".repeat(ProcessSpec.MAX_ID_LENGTH + 1)));
 		refused(InvalidProcessException.class, fine, nothing());
 		refused(InvalidProcessException.class, fine,
-				new ProcessSpec(nothing(), "counter", null, null, null, null, Map.of()));
+				new ProcessSpec(nothing(), "counter", null, null, null, null, Map.of(), Set.of()));
 		refused(InvalidProcessException.class, fine, counter("tag").withTag("x".repeat(4097)));
 		refused(InvalidProcessException.class, fine, counter("timeout").withShutdownTimeout(Duration.ofSeconds(-1)));
 		refused(UnknownProcessTypeException.class, fine, ProcessSpec.of("other", "unknown"));
@@ -411,20 +412,19 @@ class HubIntegrationTests {
 	}
 
 	@Test
-	@SuppressWarnings("deprecation")
-	void proxyReachesAProcessOnAnotherNode() {
+	void oneWayClientReachesAProcessOnAnotherNode() {
 		String id = startOn(hubs.get(1));
 		for (ProcessHubOperations hub : hubs) {
-			Counting counting = hub.proxy(Counting.class, id);
+			Counting counting = hub.reference(id).oneWay().as(Counting.class);
 			long before = counting.value();
 			counting.add(3);
 			Awaitility.await().until(() -> counting.value() == before + 3);
 			assertThat(counting.describe("is ").toCompletableFuture().join()).isEqualTo("is " + (before + 3));
 			assertThat(counting).isEqualTo(counting).hasToString("Counting of process '" + id + "' in hub 'test'");
 		}
-		Counting missing = hub().proxy(Counting.class, "missing");
+		Counting missing = hub().reference("missing").oneWay().as(Counting.class);
 		assertThatExceptionOfType(ProcessNotFoundException.class).isThrownBy(missing::value);
-		assertThatIllegalArgumentException().isThrownBy(() -> hub().proxy(String.class, id));
+		assertThatIllegalArgumentException().isThrownBy(() -> hub().reference(id).oneWay().as(String.class));
 	}
 
 	@Test

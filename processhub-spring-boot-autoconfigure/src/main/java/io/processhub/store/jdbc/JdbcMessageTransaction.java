@@ -163,14 +163,4 @@ final class JdbcMessageTransaction implements MessageTransaction {
 		return TransactionSynchronizationManager.getCurrentTransactionName();
 	}
 
-	@Override
-	@Deprecated(forRemoval = true)
-	@SuppressWarnings("removal")
-	public void unlessCommitted(Runnable action) {
-		// Start a TransactionWatch, which makes the commit fail if the database has
-		// silently rolled back
-		TransactionWatch.of(this.bound, this.markers).end();
-		TransactionEnd.unlessCommitted(action);
-	}
-
 }

@@ -91,25 +91,6 @@ public final class TransactionEnd implements TransactionSynchronization {
 	}
 
 	/**
-	 * Run an action if the whole transaction of the calling thread does not commit.
-	 * @param action the action
-	 * @deprecated in favor of {@link #next()}
-	 */
-	@Deprecated(forRemoval = true)
-	public static void unlessCommitted(Runnable action) {
-		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-
-			@Override
-			public void afterCompletion(int status) {
-				if (status != STATUS_COMMITTED) {
-					action.run();
-				}
-			}
-
-		});
-	}
-
-	/**
 	 * Run before the listeners of the application, so that a rollback of process state
 	 * does not undo their changes. The watch that determines the outcome has the same
 	 * order, and still runs earlier because it was registered earlier.

@@ -26,7 +26,7 @@ class EventDescriptorTests {
 	@Test
 	void nodesOfOneNameAreToldApart() {
 		HubEvent event = new HubEvent(Instant.EPOCH, HubEvent.Kind.TAKEN_OVER, new HubNode("a1", "web"),
-				new HubNode("b2", "web"), List.of("p"));
+				new HubNode("b2", "web"), List.of("p"), 0);
 		assertThat(EventDescriptor.ofProcess(event).reason())
 			.isEqualTo("Taken over by web(a1), because web(b2) was lost");
 	}

@@ -21,7 +21,6 @@ import io.processhub.test.ProcessHubTest;
 import io.processhub.test.ProcessHubTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -113,13 +112,10 @@ class CallingTests {
 	}
 
 	@Test
-	@SuppressWarnings("deprecation")
-	void proxyWrapsExceptions() {
-		Show deprecated = this.hub.proxy(Show.class, "show-1");
-		Show replacement = this.hub.reference("show-1").oneWay().as(Show.class);
-		assertThat(deprecated.book(1).seat()).isOne();
-		assertThatExceptionOfType(ProcessCallException.class).isThrownBy(() -> deprecated.book(1));
-		assertThatIllegalStateException().isThrownBy(() -> replacement.book(1));
+	void oneWayClientRethrowsTheExceptionOfAMethodWithAReturnValue() {
+		Show show = this.hub.reference("show-1").oneWay().as(Show.class);
+		assertThat(show.book(1).seat()).isOne();
+		assertThatIllegalStateException().isThrownBy(() -> show.book(1));
 	}
 
 	@Test
