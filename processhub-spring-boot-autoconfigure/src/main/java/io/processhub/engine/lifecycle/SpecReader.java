@@ -42,6 +42,7 @@ import io.processhub.hook.HookKey;
 import io.processhub.logging.ErrorText;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.strategy.DistributionStrategy;
+import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.Durations;
 
@@ -293,13 +294,14 @@ public final class SpecReader {
 	}
 
 	/**
-	 * Reject specs whose type passivates idle processes. This check applies to declared
-	 * processes, which must always be running.
+	 * Reject specs whose processes would be passivated when they are idle. This check
+	 * applies to declared processes, which must always be running.
 	 */
 	public void checkNeverPassivated(Collection<StoredSpec> specs) {
 		for (StoredSpec spec : specs) {
 			ProcessType type = this.context.types().get(spec.type());
-			if (type != null && type.idle(spec.id()) != null) {
+			OnDemand onDemand = (type != null) ? type.onDemand() : null;
+			if (onDemand != null && onDemand.idleTime(spec, false, false) != null) {
 				throw invalid(spec.id(),
 						("Process '%s' cannot be declared: it is passivated when it is idle. Let its first message start it, "
 								+ "or give its type no 'idle' time for such ids")

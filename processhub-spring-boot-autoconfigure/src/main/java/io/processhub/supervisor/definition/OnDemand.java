@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.PatternMatchUtils;
 
+import io.processhub.directory.StoredSpec;
+
 /**
  * The settings for the lazy activation and the passivation of the processes of a type
  * (virtual actors).
@@ -22,11 +24,48 @@ import org.springframework.util.PatternMatchUtils;
  * {@code null} for never
  * @param expireAfter how long a process may stay passivated before it is deleted, or
  * {@code null} for no limit
+ * @param idleByDefault whether {@code idle} is the default, rather than a time that the
+ * application has stated. The default spares the processes that need to stay active
  */
-public record OnDemand(String pattern, @Nullable Duration idle, @Nullable Duration expireAfter) {
+public record OnDemand(String pattern, @Nullable Duration idle, @Nullable Duration expireAfter, boolean idleByDefault) {
+
+	private static final Duration DEFAULT_IDLE = Duration.ofMinutes(15);
+
+	private static final Duration IDLE_AFTER_RESULT = Duration.ofSeconds(10);
+
+	public OnDemand(String pattern, @Nullable Duration idle, @Nullable Duration expireAfter) {
+		this(pattern, idle, expireAfter, false);
+	}
 
 	public OnDemand(String pattern, @Nullable Duration idle) {
 		this(pattern, idle, null);
+	}
+
+	/**
+	 * Create the settings of a stored type that states no idle time.
+	 */
+	public static OnDemand withDefaultIdle(String pattern, @Nullable Duration expireAfter) {
+		return new OnDemand(pattern, DEFAULT_IDLE, expireAfter, true);
+	}
+
+	/**
+	 * Return the time without a message after which an instance is passivated, or
+	 * {@code null} if it stays active. Passivation cancels timers, so only a stated idle
+	 * time applies to an instance that has one.
+	 */
+	public @Nullable Duration idleTime(StoredSpec spec, boolean hasTimers, boolean hasResult) {
+		if (this.idle == null || !matches(spec.id()) || keepsActive(spec) || (hasTimers && this.idleByDefault)) {
+			return null;
+		}
+		return (hasResult && !hasTimers && IDLE_AFTER_RESULT.compareTo(this.idle) < 0) ? IDLE_AFTER_RESULT : this.idle;
+	}
+
+	/**
+	 * Return whether a process is spared because of its tag or metadata. Queries and
+	 * {@code ensure} find a process by those only while it is active.
+	 */
+	public boolean keepsActive(StoredSpec spec) {
+		return this.idleByDefault && (spec.tag() != null || !spec.metadata().isEmpty());
 	}
 
 	/**
