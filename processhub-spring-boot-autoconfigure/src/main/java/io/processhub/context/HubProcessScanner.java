@@ -163,11 +163,12 @@ public final class HubProcessScanner {
 		String beanName = methods.beanName();
 		methods.rejectListeners(hub);
 		new ForeignThreadCheck(this.beanFactory, beanName, hub).check(methods.userClass());
+		InstanceFields others = new InstanceFields(this.beanFactory, methods);
 		ProxyTargets targets = new ProxyTargets(methods.userClass());
 		ProcessType onWorkers = new ProcessType(type, annotation.restart(),
 				duration(beanName, "shutdownTimeout", annotation.shutdownTimeout(), hub), resolve(annotation.tag()),
 				new PrototypeInstanceFactory(this.beanFactory, beanName, targets,
-						SendableTypes.ofInstances(annotation, methods.stateType(fields))),
+						SendableTypes.ofInstances(annotation, methods.stateType(fields)), others.mayReferToState()),
 				methods.handlers(targets, this::parseDuration, hub, type))
 			.withErrorPolicy(annotation.onError());
 		ProcessType processType = annotation.callerRuns() ? onWorkers.withCallerRuns() : onWorkers;

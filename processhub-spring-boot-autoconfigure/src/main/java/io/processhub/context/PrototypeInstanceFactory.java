@@ -33,6 +33,8 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 
 	private final List<DeclaredValue> declaredValues;
 
+	private final boolean mayReferToState;
+
 	/**
 	 * Whether an earlier attempt has shown that the bean needs a {@link ProcessContext}
 	 * injected. If so, {@link #prepare()} cannot create an instance before its process
@@ -41,7 +43,8 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 	private volatile boolean requiresContext;
 
 	PrototypeInstanceFactory(ConfigurableBeanFactory beanFactory, String beanName, ProxyTargets targets,
-			List<DeclaredValue> declaredValues) {
+			List<DeclaredValue> declaredValues, boolean mayReferToState) {
+		this.mayReferToState = mayReferToState;
 		this.beanFactory = beanFactory;
 		this.beanName = beanName;
 		this.targets = targets;
@@ -51,6 +54,11 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 	@Override
 	public List<DeclaredValue> declaredValues() {
 		return this.declaredValues;
+	}
+
+	@Override
+	public boolean mayReferToState() {
+		return this.mayReferToState;
 	}
 
 	@Override

@@ -24,13 +24,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.stereotype.Component;
 import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
@@ -51,9 +47,6 @@ final class StateFields implements StateAccess {
 	private static final Log logger = LogFactory.getLog(StateFields.class);
 
 	private static final String ALIAS = "com.fasterxml.jackson.annotation.JsonAlias";
-
-	private static final List<String> INJECTING = List.of(Autowired.class.getName(), Value.class.getName(),
-			"jakarta.annotation.Resource", "jakarta.inject.Inject");
 
 	private final Class<?> userClass;
 
@@ -144,7 +137,7 @@ final class StateFields implements StateAccess {
 			return new Problem("is static or transient, so it is not part of a state",
 					"Remove either that modifier or @ProcessState");
 		}
-		if (isInjected(field)) {
+		if (InstanceFields.isInjected(field)) {
 			return new Problem("is injected, so it is not part of a state", "Remove @ProcessState from it");
 		}
 		if (Modifier.isFinal(field.getModifiers()) && !isContainer(field)) {
@@ -175,11 +168,6 @@ final class StateFields implements StateAccess {
 			}
 		}
 		return null;
-	}
-
-	private static boolean isInjected(Field field) {
-		return INJECTING.stream().anyMatch(MergedAnnotations.from(field)::isPresent)
-				|| AnnotatedElementUtils.hasAnnotation(field.getType(), Component.class);
 	}
 
 	private static boolean isContainer(Field field) {

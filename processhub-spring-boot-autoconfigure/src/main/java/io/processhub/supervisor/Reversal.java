@@ -42,12 +42,18 @@ record Reversal(@Nullable EncodedState state, boolean isComplete, boolean requir
 			return new Reversal(state, true, false, null);
 		}
 		if (state != null && restoreFields(instance, state)) {
-			// A ProcessLifecycle needs a new instance even though its fields are
-			// restored: anything that its started() callback derived from the state still
-			// refers to the objects that were just replaced
-			return new Reversal(state, true, instance.target() instanceof ProcessLifecycle, null);
+			return new Reversal(state, true, mayHoldStaleReferences(instance), null);
 		}
 		return new Reversal(state, false, true, current);
+	}
+
+	/**
+	 * Return whether an instance may still refer to the objects that a restore has
+	 * replaced. Later handlers would change those objects instead of the state. The
+	 * references can be in other fields, or in anything that {@code started} has set up.
+	 */
+	private static boolean mayHoldStaleReferences(Instance instance) {
+		return instance.cell().type().factory().mayReferToState() || instance.target() instanceof ProcessLifecycle;
 	}
 
 	private static boolean restoreFields(Instance instance, EncodedState state) {

@@ -260,6 +260,14 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 		}
 
 		/**
+		 * Return whether an instance has other fields that can refer to the objects of
+		 * its state.
+		 */
+		default boolean mayReferToState() {
+			return false;
+		}
+
+		/**
 		 * Return the object behind the proxies of an instance.
 		 */
 		default Object unwrap(Object instance) {
