@@ -39,6 +39,11 @@
 			<artifactId>netty-transport</artifactId>
 		</dependency>
 		<dependency>
+			<!-- Not the Jackson starter, whose JsonMapper bean could replace the JSON library of a web application. -->
+			<groupId>tools.jackson.core</groupId>
+			<artifactId>jackson-databind</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.wildfly.security</groupId>
 			<artifactId>wildfly-elytron-x500-cert</artifactId>
 		</dependency>

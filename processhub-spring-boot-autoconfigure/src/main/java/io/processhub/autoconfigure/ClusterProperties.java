@@ -43,7 +43,9 @@ import io.processhub.cluster.tls.TlsMode;
  * this node. With 'jdbc' discovery, the list is only needed while other nodes still use
  * another kind of discovery.
  * @param discovery How members find each other. With 'jdbc', they register in the
- * database of the JDBC store. With 'none', this node runs standalone.
+ * database of the JDBC store. With 'none', this node runs standalone. By default 'jdbc'
+ * with the JDBC store, unless 'members' is set or the hubs use the application's
+ * Hazelcast instance, and otherwise 'tcp-ip'.
  * @param kubernetes Service whose pods are the members, for 'kubernetes' discovery.
  * @param failureDetection When a member is considered dead.
  * @param deserialization Classes that may be read with Java serialization.
@@ -71,14 +73,24 @@ import io.processhub.cluster.tls.TlsMode;
 public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int port,
 		@DefaultValue("true") boolean portAutoIncrement, @DefaultValue("20") int portCount,
 		@Name("interface") @Nullable String networkInterface, @DefaultValue List<String> members,
-		@DefaultValue("tcp-ip") Discovery discovery, @DefaultValue Kubernetes kubernetes,
-		@DefaultValue Detection failureDetection, @DefaultValue Deserialization deserialization,
-		@DefaultValue("1") int backupCount, @DefaultValue Threads threads, @DefaultValue("false") boolean ownInstance,
+		@Nullable Discovery discovery, @DefaultValue Kubernetes kubernetes, @DefaultValue Detection failureDetection,
+		@DefaultValue Deserialization deserialization, @DefaultValue("1") int backupCount,
+		@DefaultValue Threads threads, @DefaultValue("false") boolean ownInstance,
 		@DefaultValue("true") boolean directMessages, @Nullable Integer directPort, @DefaultValue Ssl ssl,
 		@Nullable String zone, @DefaultValue Map<String, String> labels) {
 
 	public ClusterProperties {
 		zone = StringUtils.hasText(zone) ? zone.strip() : null;
+	}
+
+	/**
+	 * Return a copy with the given discovery.
+	 */
+	ClusterProperties withDiscovery(Discovery discovery) {
+		return new ClusterProperties(this.name, this.port, this.portAutoIncrement, this.portCount,
+				this.networkInterface, this.members, discovery, this.kubernetes, this.failureDetection,
+				this.deserialization, this.backupCount, this.threads, this.ownInstance, this.directMessages,
+				this.directPort, this.ssl, this.zone, this.labels);
 	}
 
 	/**
@@ -97,7 +109,8 @@ public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int
 	 *
 	 * @param bundle Name of the SSL bundle that contains the key and certificate of this
 	 * node and the CA of all nodes. By default nodes generate their certificates with
-	 * 'jdbc' discovery, and otherwise communicate in plain text.
+	 * 'jdbc' discovery. With another discovery, nodes on several machines need a bundle,
+	 * unless the mode is 'off'.
 	 * @param mode How strictly TLS is enforced. 'allow' and 'prefer' also accept
 	 * plain-text connections, for use while a cluster is being switched to TLS. 'off'
 	 * disables TLS, for example in a service mesh. By default 'require' if the node has a

@@ -8,18 +8,20 @@ package io.processhub.autoconfigure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
 
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.autoconfigure.bind.PropertyChecks;
 import io.processhub.cluster.ClusterName;
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Discovery;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.StringUtils;
 
 /**
  * Validates {@link ClusterProperties} and maps them to {@link ClusterSettings}.
@@ -54,14 +56,15 @@ final class ClusterSettingsMapper {
 		for (int i = 0; i < properties.members().size(); i++) {
 			member(PREFIX + "members[" + i + "]", properties.members().get(i));
 		}
+		Discovery discovery = Objects.requireNonNullElse(properties.discovery(), Discovery.TCP_IP);
 		return new ClusterSettings(name, properties.port(), properties.portAutoIncrement(), properties.portCount(),
-				properties.networkInterface(), properties.members(), properties.discovery(),
+				properties.networkInterface(), properties.members(), discovery,
 				detection(properties.failureDetection()), nodeName,
 				allowed(properties.deserialization(), applicationPackages), properties.backupCount(),
-				threads(properties.threads()), application, kubernetes(properties));
+				threads(properties.threads()), application, kubernetes(properties, discovery));
 	}
 
-	private static ClusterSettings.Kubernetes kubernetes(ClusterProperties properties) {
+	private static ClusterSettings.Kubernetes kubernetes(ClusterProperties properties, Discovery discovery) {
 		String dns = textOf(properties.kubernetes().serviceDns());
 		String service = textOf(properties.kubernetes().serviceName());
 		String namespace = textOf(properties.kubernetes().namespace());
@@ -80,7 +83,7 @@ final class ClusterSettingsMapper {
 							+ "Kubernetes.",
 					null);
 		}
-		if ((dns != null || service != null) && properties.discovery() == Discovery.TCP_IP) {
+		if ((dns != null || service != null) && discovery == Discovery.TCP_IP) {
 			logger.warn(
 					("The properties under '%s' have no effect, as '%2$sdiscovery' is 'tcp-ip': set it to 'kubernetes' "
 							+ "to find members that way")

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -35,11 +35,11 @@ record ConfiguredHubs(Map<String, HubProperties> hubs, String primary) {
 
 	static final String DEFAULT = "default";
 
-	static ConfiguredHubs of(ProcessHubProperties properties, BeanFactory beanFactory) {
+	static ConfiguredHubs of(ProcessHubProperties properties, ListableBeanFactory beanFactory) {
 		Map<String, HubProperties> hubs = new LinkedHashMap<>(
 				properties.hubs().isEmpty() ? Map.of(DEFAULT, defaults()) : properties.hubs());
 		hubs.keySet().forEach(ConfiguredHubs::check);
-		if (properties.cluster().discovery() == ClusterSettings.Discovery.JDBC) {
+		if (ClusterDiscovery.of(properties.cluster(), beanFactory) == ClusterSettings.Discovery.JDBC) {
 			StrategyOptions options = new StrategyOptions(beanFactory.getBean(Environment.class));
 			hubs.replaceAll(
 					(id, hub) -> options.isSet(id, "partition-tolerance", "strategy") ? hub : withStoreQuorum(hub));

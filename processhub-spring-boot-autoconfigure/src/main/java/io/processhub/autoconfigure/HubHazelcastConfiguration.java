@@ -59,7 +59,6 @@ import io.processhub.autoconfigure.hazelcast.JoinLogSilencer;
 import io.processhub.autoconfigure.hazelcast.MemberListProvider;
 import io.processhub.autoconfigure.threads.HubExecutors;
 import io.processhub.autoconfigure.warmup.WarmUp;
-import io.processhub.cluster.ClusterName;
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Discovery;
 import io.processhub.cluster.NodeRegistration;
@@ -141,10 +140,10 @@ class HubHazelcastConfiguration {
 	 * run time would be ignored.
 	 */
 	@Bean
-	@Nullable NodeTls processHubTls(ProcessHubProperties properties, ObjectProvider<NodeRegistration> registration,
+	@Nullable NodeTls processHubTls(ProcessHubProperties properties, ListableBeanFactory beanFactory,
 			ObjectProvider<SslBundles> bundles, HubScheduler scheduler, HubExecutors executors) {
-		return ClusterTls.create(properties.cluster().ssl(), registration.getIfAvailable(), bundles::getIfAvailable,
-				scheduler, executors.background());
+		return ClusterTls.create(properties.cluster().ssl(), discoveryRegistration(beanFactory),
+				bundles::getIfAvailable, scheduler, executors.background());
 	}
 
 	@Bean(ENGINES)
@@ -309,12 +308,12 @@ class HubHazelcastConfiguration {
 	private static HazelcastInstance start(ListableBeanFactory beanFactory, ResourceLoader resourceLoader,
 			Consumer<Config> changes) {
 		ProcessHubProperties properties = beanFactory.getBean(ProcessHubProperties.class);
-		ClusterSettings settings = ClusterSettingsMapper.map(properties.cluster(), properties.nodeName(),
-				applicationPackages(beanFactory),
+		ClusterSettings settings = ClusterSettingsMapper.map(
+				properties.cluster().withDiscovery(ClusterDiscovery.of(properties.cluster(), beanFactory)),
+				properties.nodeName(), applicationPackages(beanFactory),
 				ApplicationName.of(beanFactory, beanFactory.getBean(Environment.class)));
 		try {
-			Config config = HazelcastClusterConfig.create(settings,
-					beanFactory.getBeanProvider(NodeRegistration.class).getIfAvailable());
+			Config config = HazelcastClusterConfig.create(settings, discoveryRegistration(beanFactory));
 			// Use the application's class loader, because messages are instances of
 			// application classes
 			config.setClassLoader(resourceLoader.getClassLoader());
@@ -327,8 +326,8 @@ class HubHazelcastConfiguration {
 								(refused) -> HazelcastClusterMember.start(config, settings, tls(beanFactory), refused)),
 						settings);
 			}
-			boolean alone = settings.name()
-				.equals(beanFactory.getBean(Environment.class).getProperty(ClusterName.GENERATED_PROPERTY));
+			boolean alone = ClusterDiscovery.isIsolatedTest(properties.cluster(),
+					beanFactory.getBean(Environment.class));
 			HazelcastInstance member = joinQuietly(beanFactory, config,
 					(refused) -> alone ? HazelcastClusterMember.startAlone(config, settings, tls(beanFactory), refused)
 							: HazelcastClusterMember.start(config, tls(beanFactory), refused));
@@ -379,6 +378,16 @@ class HubHazelcastConfiguration {
 		catch (HazelcastClusterTlsException ex) {
 			throw new HubConfigurationException("", String.valueOf(ex.getMessage()), ex.getAction(), ex);
 		}
+	}
+
+	/**
+	 * Return the registration of this node if it finds other nodes through the node
+	 * table.
+	 */
+	private static @Nullable NodeRegistration discoveryRegistration(ListableBeanFactory beanFactory) {
+		ClusterProperties cluster = beanFactory.getBean(ProcessHubProperties.class).cluster();
+		return (ClusterDiscovery.of(cluster, beanFactory) == Discovery.JDBC)
+				? beanFactory.getBean(NodeRegistration.class) : null;
 	}
 
 	private static @Nullable NodeTls tls(BeanFactory beanFactory) {

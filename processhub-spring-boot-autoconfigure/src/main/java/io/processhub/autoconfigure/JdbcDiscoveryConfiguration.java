@@ -19,26 +19,25 @@ import io.processhub.cluster.NodeTable;
 import io.processhub.engine.HubEngineVersion;
 
 /**
- * Configuration for the discovery through the database.
+ * Configuration for the row of this node in the node table, through which nodes find each
+ * other, or notice another cluster if they use another discovery.
  */
 @Configuration(proxyBeanMethods = false)
 class JdbcDiscoveryConfiguration {
 
-	private static final String REGISTRATION = "processHubNodeRegistration";
+	static final String REGISTRATION = "processHubNodeRegistration";
 
 	private static final String DISCOVERY = "processhub.cluster.discovery";
 
 	/**
-	 * Create the registration, or return {@code null} with any other discovery. The bean
-	 * has no condition, because ahead-of-time processing would evaluate it at build time.
+	 * Create the registration, or return {@code null} without a node table. The bean has
+	 * no condition, because ahead-of-time processing would evaluate it at build time.
 	 */
 	@Bean(REGISTRATION)
 	@Nullable NodeRegistration processHubNodeRegistration(ProcessHubProperties properties,
 			ConfigurableListableBeanFactory beanFactory) {
-		if (properties.cluster().discovery() != Discovery.JDBC) {
-			return null;
-		}
-		if (!properties.cluster().ownInstance() && ApplicationHazelcast.isDefined(beanFactory)) {
+		boolean requested = properties.cluster().discovery() == Discovery.JDBC;
+		if (requested && ClusterDiscovery.isLeftToApplication(properties.cluster(), beanFactory)) {
 			throw new InvalidHubPropertyException(DISCOVERY,
 					("The property '%s' is 'jdbc', but the hubs would use the application's Hazelcast instance or "
 							+ "configuration, which has its own discovery.")
@@ -49,10 +48,10 @@ class JdbcDiscoveryConfiguration {
 		}
 		NodeTable table = beanFactory.getBeanProvider(NodeTable.class).getIfAvailable();
 		if (table == null) {
-			throw new InvalidHubPropertyException(DISCOVERY,
-					"The property '%s' is 'jdbc', but the JDBC store, which provides the node table, is not configured."
-						.formatted(DISCOVERY),
-					"Set 'processhub.store.type' to 'jdbc', or choose another discovery.", null);
+			if (requested) {
+				throw missingTable(beanFactory.getBeanProvider(StoreDatabase.class).getIfAvailable());
+			}
+			return null;
 		}
 		for (String name : beanFactory.getBeanNamesForType(NodeTable.class, true, false)) {
 			beanFactory.registerDependentBean(name, REGISTRATION);
@@ -60,6 +59,19 @@ class JdbcDiscoveryConfiguration {
 		// Keep the row, and the connection to remove it, until the member has shut down
 		beanFactory.registerDependentBean(REGISTRATION, ApplicationHazelcast.HUB_MEMBER);
 		return new NodeRegistration(table, HubEngineVersion.PROTOCOL);
+	}
+
+	private static InvalidHubPropertyException missingTable(@Nullable StoreDatabase database) {
+		if (database instanceof StoreDatabase.Unusable(String reason, String remedy)) {
+			return new InvalidHubPropertyException(DISCOVERY,
+					"The property '%s' is 'jdbc', but %s.".formatted(DISCOVERY, reason),
+					remedy + " Alternatively, choose another discovery.", null);
+		}
+		return new InvalidHubPropertyException(DISCOVERY,
+				"The property '%s' is 'jdbc', but the JDBC store, which provides the node table, is not configured."
+					.formatted(DISCOVERY),
+				"Give the application a DataSource and leave 'processhub.store.type' unset, or choose another discovery.",
+				null);
 	}
 
 }

@@ -8,8 +8,11 @@ package io.processhub.test;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import io.processhub.store.ProcessStore;
 
@@ -20,13 +23,25 @@ import io.processhub.store.ProcessStore;
 @AutoConfiguration(beforeName = "io.processhub.autoconfigure.ProcessHubAutoConfiguration",
 		afterName = "io.processhub.test.ProcessHubTestAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "processhub.enabled", matchIfMissing = true)
-@ConditionalOnProperty(name = "processhub.store.type", havingValue = "memory")
+@Conditional(MemoryStoreAutoConfiguration.OnMemoryStoreCondition.class)
 @ConditionalOnMissingBean(ProcessStore.class)
 final class MemoryStoreAutoConfiguration {
 
 	@Bean
 	InMemoryProcessStore processHubStore() {
 		return new InMemoryProcessStore();
+	}
+
+	/**
+	 * Ignores surrounding blanks, as the binding of the property does.
+	 */
+	static final class OnMemoryStoreCondition implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return context.getEnvironment().getProperty("processhub.store.type", "").strip().equalsIgnoreCase("memory");
+		}
+
 	}
 
 }

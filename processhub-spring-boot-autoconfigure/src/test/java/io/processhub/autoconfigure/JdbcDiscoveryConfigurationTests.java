@@ -36,7 +36,7 @@ class JdbcDiscoveryConfigurationTests {
 	void withoutJdbcStoreStartFailsWithRemedy() {
 		this.runner.run((context) -> assertThat(context).getFailure()
 			.rootCause()
-			.hasMessageContaining("Set 'processhub.store.type' to 'jdbc'"));
+			.hasMessageContaining("Give the application a DataSource"));
 	}
 
 	@Test

@@ -34,8 +34,6 @@ import io.processhub.store.jdbc.CurrentTimeSql;
  */
 final class ClusterTables implements MemberListProvider, AutoCloseable {
 
-	private static final String SCRIPT = "classpath:io/processhub/store/jdbc/cluster-@@platform@@.sql";
-
 	private static final int KEY_LENGTH = 255;
 
 	private final DataSource dataSource;
@@ -65,8 +63,16 @@ final class ClusterTables implements MemberListProvider, AutoCloseable {
 		this.temporary = temporary;
 	}
 
+	/**
+	 * Return whether the database supports the node table, and the cluster is not that of
+	 * a single test context.
+	 */
+	boolean canDetectOtherNodes() {
+		return !this.temporary && CurrentTimeSql.of(this.jdbc) != null;
+	}
+
 	NodeTable openNodeTable() {
-		return open("NODE", JdbcNodeTable.COLUMNS, "'processhub.cluster.discovery: jdbc'",
+		return open("NODE", JdbcNodeTable.COLUMNS, "the registration of nodes",
 				(connection, table, clock) -> new JdbcNodeTable(connection, table, clock, this.cluster, url()));
 	}
 
@@ -91,7 +97,7 @@ final class ClusterTables implements MemberListProvider, AutoCloseable {
 		return StartupWatchdog.call("the database, to check the table for " + feature, () -> {
 			DatabaseClock clock = clock(feature);
 			String table = QualifiedPrefix.of(this.jdbc, this.properties.tablePrefix()) + name;
-			new OptionalTables(this.dataSource, this.properties, SCRIPT).require(table, columns, "HEARTBEAT_AT",
+			new OptionalTables(this.dataSource, this.properties, "cluster").require(table, columns, "HEARTBEAT_AT",
 					feature);
 			return factory.create(connect(table, name), table, clock);
 		});

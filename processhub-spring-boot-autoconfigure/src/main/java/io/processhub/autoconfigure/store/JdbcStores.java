@@ -17,7 +17,6 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.PermissionDeniedDataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
@@ -49,30 +48,29 @@ final class JdbcStores {
 	 */
 	private static final Pattern NAME = Pattern.compile("[\\w.$]+|.*[\"`].*");
 
-	private static final List<String> SUPPORTED = List.of("PostgreSQL", "MariaDB", "MySQL", "H2");
-
-	private static final String SCRIPTS = "The script for your database is in io/processhub/store/jdbc of the "
-			+ "ProcessHub jar.";
-
-	private static final String JOURNAL_SCRIPT = "classpath:io/processhub/store/jdbc/journal-@@platform@@.sql";
+	static final List<String> SUPPORTED = List.of("PostgreSQL", "MariaDB", "MySQL", "H2");
 
 	private JdbcStores() {
 	}
 
 	/**
-	 * Fail with a clear message if the database is unreachable. Called before any
-	 * statement is executed.
+	 * Fail with a clear message if the database is unreachable.
 	 */
 	static void checkReachable(DataSource dataSource) {
 		try (Connection connection = dataSource.getConnection()) {
 			logger.debug("The process store is in " + connection.getMetaData().getURL());
 		}
 		catch (SQLException | RuntimeException ex) {
-			throw new InvalidHubPropertyException("spring.datasource.url",
-					"The database of the process store cannot be reached: %s".formatted(ErrorText.rootMessage(ex)),
-					"Start the database, or check the properties that begin with 'spring.datasource', and start again.",
-					ex);
+			throw unreachable(ex);
 		}
+	}
+
+	static InvalidHubPropertyException unreachable(Exception cause) {
+		return new InvalidHubPropertyException("spring.datasource.url",
+				"The database of the process store cannot be reached: %s".formatted(ErrorText.rootMessage(cause)),
+				"Start the database, or check the properties that begin with 'spring.datasource', and start again. "
+						+ "Tests without a database can set 'processhub.store.type' to 'memory'.",
+				cause);
 	}
 
 	/**
@@ -80,7 +78,7 @@ final class JdbcStores {
 	 * database is not refused in advance, because the application may provide a schema
 	 * for it.
 	 */
-	static void checkSupported(JdbcTemplate jdbc, RuntimeException failure) {
+	private static void checkSupported(JdbcTemplate jdbc, RuntimeException failure) {
 		String product = jdbc.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName());
 		if (!SUPPORTED.contains(String.valueOf(product))) {
 			throw new InvalidHubPropertyException("processhub.store.type",
@@ -92,7 +90,7 @@ final class JdbcStores {
 		}
 	}
 
-	static JdbcProcessStore create(DataSource applicationDataSource, DataSource connections, ProcessStoreSchema schema,
+	static JdbcProcessStore create(DataSource applicationDataSource, DataSource connections,
 			StoreProperties.Jdbc properties, @Nullable String application, Clock clock) {
 		DataSource dataSource = PrimaryDataSource.of(applicationDataSource);
 		JdbcTemplate jdbc = new JdbcTemplate(dataSource);
@@ -100,14 +98,10 @@ final class JdbcStores {
 		if (dataSource != applicationDataSource) {
 			checkRouting(dataSource, table);
 		}
-		checkProcessTable(jdbc, table, schema);
+		requireProcessTable(dataSource, properties);
 		if (application != null) {
 			TableOwner.check(jdbc, new TransactionTemplate(new JdbcTransactionManager(dataSource)), table, application,
 					clock);
-		}
-		if (EmbeddedDatabaseConnection.isEmbedded(dataSource)) {
-			logger.warn("The process store is a database in the memory of this node: its processes and states end with "
-					+ "it, and other nodes do not see them. That is for tests only; otherwise set 'spring.datasource.url'");
 		}
 		H2WriteDelay.disable(dataSource);
 		String prefix = QualifiedPrefix.of(jdbc, properties.tablePrefix());
@@ -117,27 +111,41 @@ final class JdbcStores {
 
 	private static void requireJournalTable(DataSource dataSource, StoreProperties.Jdbc properties, String prefix) {
 		StartupWatchdog.call("the database, to check the journal table", () -> {
-			new OptionalTables(dataSource, properties, JOURNAL_SCRIPT).require(prefix + "JOURNAL",
+			new OptionalTables(dataSource, properties, "journal").require(prefix + "JOURNAL",
 					"ID, HUB_ID, PROCESS_ID, RECORDED_AT, EXPIRES_AT, BODY", "EXPIRES_AT", "@HubProcess(journal)");
 			return true;
 		});
 	}
 
-	private static void checkProcessTable(JdbcTemplate jdbc, String table, ProcessStoreSchema schema) {
+	private static void requireProcessTable(DataSource dataSource, StoreProperties.Jdbc properties) {
+		JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+		String table = properties.tablePrefix() + "PROCESS";
 		if (probe(jdbc, table) == null) {
 			return;
 		}
-		// The second run of the scripts succeeds if the first one met a temporary failure
-		ScriptException failure = schema.diagnoseFailure();
+		String script;
+		ScriptException failure;
+		try {
+			script = ProcessStoreSchema.resolve(dataSource, properties, properties.schema());
+			failure = new ProcessStoreSchema(dataSource, properties, script)
+				.createUnless(() -> probe(jdbc, table) == null);
+		}
+		catch (IllegalStateException ex) {
+			checkSupported(jdbc, ex);
+			throw ex;
+		}
 		DataAccessException error = probe(jdbc, table);
 		if (error != null) {
 			checkSupported(jdbc, (failure != null) ? failure : error);
-			throw unusable(table, error, failure);
+			throw unusable(table, error, failure,
+					"the scripts %s, %s and %s".formatted(script,
+							ProcessStoreSchema.script(dataSource, properties, "messages"),
+							ProcessStoreSchema.script(dataSource, properties, "cluster")));
 		}
 	}
 
 	/**
-	 * Query the process table.
+	 * Query the process table or the message table.
 	 * @return the error if the table is missing or access is denied, otherwise
 	 * {@code null}
 	 * @throws InvalidHubPropertyException if the query fails for another reason
@@ -173,27 +181,31 @@ final class JdbcStores {
 
 	/**
 	 * Return the reason why durable messages are unavailable, or {@code null} if the
-	 * message table is readable. A missing table does not fail startup, because the
-	 * application may not use durable messages.
+	 * message table is readable. An application that creates the tables itself may leave
+	 * this one out, because it may not use durable messages.
 	 */
 	private static @Nullable String checkMessageTable(DataSource dataSource, StoreProperties.Jdbc properties) {
+		JdbcTemplate jdbc = new JdbcTemplate(dataSource);
 		String table = properties.tablePrefix() + "MESSAGE";
-		try {
-			new JdbcTemplate(dataSource).queryForList("SELECT ID, MESSAGE_KEY FROM " + table + " WHERE 1 = 0");
+		String script = ProcessStoreSchema.script(dataSource, properties, "messages");
+		ScriptException failure = new ProcessStoreSchema(dataSource, properties, "optional:" + script)
+			.createUnless(() -> probe(jdbc, table) == null);
+		DataAccessException error = probe(jdbc, table);
+		if (error == null) {
 			return null;
 		}
-		catch (BadSqlGrammarException ex) {
-			String reason = ("The table %s is missing, or cannot be read. Create it with the script %s, or set '%s' to "
-					+ "'always', and start again. The database says: %s")
-				.formatted(table, ProcessStoreSchema.messagesScript(dataSource, properties), INITIALIZE,
-						ErrorText.rootMessage(ex).lines().findFirst().orElse(""));
-			logger.warn("This node can neither send nor handle durable messages. " + reason);
-			return reason;
+		if (failure != null) {
+			throw unusable(table, error, failure, "the script " + script);
 		}
+		String reason = ("The table %s is missing, or cannot be read. Create it with the script %s, or set '%s' to "
+				+ "'always', and start again. The database says: %s")
+			.formatted(table, script, INITIALIZE, ErrorText.rootMessage(error).lines().findFirst().orElse(""));
+		logger.warn("This node can neither send nor handle durable messages. " + reason);
+		return reason;
 	}
 
 	private static InvalidHubPropertyException unusable(String table, DataAccessException error,
-			@Nullable ScriptException failure) {
+			@Nullable ScriptException failure, String scripts) {
 		if (!NAME.matcher(table).matches()) {
 			return new InvalidHubPropertyException(PREFIX,
 					"The database does not take %s as the name of a table: %s".formatted(table,
@@ -204,14 +216,16 @@ final class JdbcStores {
 			return new InvalidHubPropertyException(INITIALIZE,
 					"The table %s of the process store cannot be created: %s".formatted(table,
 							ErrorText.rootMessage(failure)),
-					"Let the database user do that, or create the table with Flyway or Liquibase. " + SCRIPTS, failure);
+					"Let the database user create tables, or run %s, for example in Flyway or Liquibase."
+						.formatted(scripts),
+					failure);
 		}
 		return new InvalidHubPropertyException(INITIALIZE,
 				"The table %s of the process store is missing, or cannot be read: %s".formatted(table,
 						ErrorText.rootMessage(error)),
-				("Set '%s' to 'always', or create the table with Flyway or Liquibase. %s If it is there, let the "
+				("Set '%s' to 'always', or run %s, for example in Flyway or Liquibase. If the table exists, let the "
 						+ "database user read and change it.")
-					.formatted(INITIALIZE, SCRIPTS),
+					.formatted(INITIALIZE, scripts),
 				error);
 	}
 

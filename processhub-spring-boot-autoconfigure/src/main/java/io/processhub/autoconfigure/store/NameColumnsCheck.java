@@ -106,8 +106,7 @@ final class NameColumnsCheck {
 	}
 
 	/**
-	 * Return the ids of the hubs that have at least one {@code durable = STORE} process
-	 * type.
+	 * Return the ids of the hubs that have at least one process type that may be stored.
 	 */
 	static Set<String> storedHubs(ProcessHubProperties properties, ListableBeanFactory beanFactory,
 			Environment environment) {
@@ -120,7 +119,7 @@ final class NameColumnsCheck {
 			.orElse("default");
 		return Stream.of(beanFactory.getBeanDefinitionNames())
 			.map((name) -> beanFactory.findAnnotationOnBean(name, HubProcess.class, false))
-			.filter((type) -> type != null && type.durable() == Durability.STORE)
+			.filter((type) -> type != null && (type.durable() == Durability.STORE || type.durable() == Durability.AUTO))
 			.map((type) -> environment.resolvePlaceholders(type.hub()).strip())
 			.map((hub) -> hub.isEmpty() ? primary : hub)
 			.collect(Collectors.toSet());

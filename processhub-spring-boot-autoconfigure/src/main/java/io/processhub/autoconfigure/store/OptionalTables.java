@@ -33,13 +33,13 @@ final class OptionalTables {
 
 	private final StoreProperties.Jdbc properties;
 
-	private final String location;
+	private final String script;
 
-	OptionalTables(DataSource dataSource, StoreProperties.Jdbc properties, String location) {
+	OptionalTables(DataSource dataSource, StoreProperties.Jdbc properties, String scriptName) {
 		this.dataSource = dataSource;
 		this.jdbc = new JdbcTemplate(dataSource);
 		this.properties = properties;
-		this.location = location;
+		this.script = ProcessStoreSchema.script(dataSource, properties, scriptName);
 	}
 
 	/**
@@ -54,20 +54,14 @@ final class OptionalTables {
 
 	private void createIfMissing(String table, String columns, String feature) {
 		String query = "SELECT " + columns + " FROM " + table;
-		if (probe(query) == null) {
-			return;
-		}
-		String script = ProcessStoreSchema.resolve(this.dataSource, this.properties, this.location);
-		ProcessStoreSchema schema = new ProcessStoreSchema(this.dataSource, this.properties,
-				List.of("optional:" + script));
-		schema.initializeDatabase();
-		ScriptException failure = (probe(query) != null) ? schema.diagnoseFailure() : null;
+		ScriptException failure = new ProcessStoreSchema(this.dataSource, this.properties, "optional:" + this.script)
+			.createUnless(() -> probe(query) == null);
 		DataAccessException error = probe(query);
 		if (error == null) {
 			return;
 		}
 		String remedy = "create the table with the script %s, for example in Flyway or Liquibase. If the table exists, %s"
-			.formatted(script, grant(table));
+			.formatted(this.script, grant(table));
 		Exception cause = (failure != null) ? failure : error;
 		throw new InvalidHubPropertyException(INITIALIZE,
 				"The table %s, which %s needs, %s: %s".formatted(table, feature,

@@ -24,10 +24,10 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.core.env.Environment;
@@ -37,6 +37,7 @@ import org.springframework.util.StringUtils;
 
 import io.processhub.autoconfigure.ApplicationName;
 import io.processhub.autoconfigure.ProcessHubProperties;
+import io.processhub.autoconfigure.StoreDatabase;
 import io.processhub.autoconfigure.StoreProperties;
 import io.processhub.cluster.ClusterName;
 import io.processhub.cluster.ClusterSettings;
@@ -57,6 +58,17 @@ import io.processhub.store.jackson.JacksonStoreCodec;
 @EnableConfigurationProperties(ProcessHubProperties.class)
 @ConditionalOnBooleanProperty(name = "processhub.enabled", matchIfMissing = true)
 public final class ProcessStoreAutoConfiguration {
+
+	/**
+	 * Applies if {@link JdbcConfiguration}, which is processed first, lacks a library.
+	 */
+	@Bean
+	@Conditional(OnJdbcStoreCondition.class)
+	@ConditionalOnMissingBean(ProcessStore.class)
+	StoreDatabase processHubUnusableDatabase() {
+		return new StoreDatabase.Unusable("a library that the JDBC store needs is not on the class path",
+				"Add spring-boot-starter-jdbc and spring-boot-starter-jackson.");
+	}
 
 	/**
 	 * Configuration for the JSON codec of the store.
@@ -80,54 +92,62 @@ public final class ProcessStoreAutoConfiguration {
 	}
 
 	/**
-	 * Configuration for the JDBC process store.
+	 * Configuration for the JDBC process store. Only a connection shows whether the store
+	 * can use the database. If it cannot, the beans that need it are {@code null}.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass({ JsonMapper.class, JdbcTemplate.class, DependsOnDatabaseInitialization.class })
-	@ConditionalOnProperty(name = "processhub.store.type", havingValue = "jdbc")
+	@Conditional(OnJdbcStoreCondition.class)
 	@ConditionalOnMissingBean(ProcessStore.class)
 	static class JdbcConfiguration {
 
-		@Bean
-		ProcessStoreSchema processHubStoreSchema(DataSource dataSource, ProcessHubProperties properties) {
-			return StartupWatchdog.call("a connection to the database of the process store", () -> {
-				DataSource primary = PrimaryDataSource.of(dataSource);
-				JdbcStores.checkReachable(primary);
-				try {
-					return new ProcessStoreSchema(primary, properties.store().jdbc());
-				}
-				catch (IllegalStateException ex) {
-					JdbcStores.checkSupported(new JdbcTemplate(primary), ex);
-					throw ex;
-				}
-			});
-		}
+		private static final String DATABASE = "processHubStoreDatabase";
 
-		@Bean
-		@DependsOn("processHubStoreSchema")
-		StoreConnections processHubStoreConnections(DataSource dataSource, ProcessHubProperties properties) {
-			return StartupWatchdog.call("a connection to the database of the process store", () -> StoreConnections
-				.to(PrimaryDataSource.of(dataSource), properties.store().jdbc().tablePrefix() + "PROCESS"));
-		}
-
-		@Bean
-		ProjectionConnections processHubProjectionConnections(StoreConnections connections,
-				ListableBeanFactory beanFactory) {
-			return new ProjectionConnections(connections.dataSource(), beanFactory);
-		}
-
-		@Bean
+		@Bean(DATABASE)
 		@DependsOnDatabaseInitialization
-		ProcessStore processHubStore(DataSource dataSource, StoreConnections connections, ProcessStoreSchema schema,
+		StoreDatabase processHubStoreDatabase(ObjectProvider<DataSource> dataSources, ProcessHubProperties properties,
+				ConfigurableListableBeanFactory beanFactory) {
+			// Have Spring close the data source after the store. A lookup through an
+			// ObjectProvider does not register the dependency.
+			for (String name : beanFactory.getBeanNamesForType(DataSource.class, true, false)) {
+				beanFactory.registerDependentBean(name, DATABASE);
+			}
+			return StartupWatchdog.call("a connection to the database of the process store",
+					() -> DatabaseInspector.inspect(dataSources, properties.store().type() != null));
+		}
+
+		@Bean
+		@Nullable StoreConnections processHubStoreConnections(StoreDatabase database, ObjectProvider<DataSource> dataSources,
+				ProcessHubProperties properties) {
+			if (database instanceof StoreDatabase.Unusable) {
+				return null;
+			}
+			DataSource primary = PrimaryDataSource.of(dataSources.getObject());
+			return StartupWatchdog.call("a connection to the database of the process store",
+					() -> StoreConnections.to(primary, properties.store().jdbc().tablePrefix() + "PROCESS"));
+		}
+
+		@Bean
+		@Nullable ProjectionConnections processHubProjectionConnections(@Nullable StoreConnections connections,
+				ListableBeanFactory beanFactory) {
+			return (connections != null) ? new ProjectionConnections(connections.dataSource(), beanFactory) : null;
+		}
+
+		@Bean
+		@Nullable ProcessStore processHubStore(ObjectProvider<DataSource> dataSources, @Nullable StoreConnections connections,
 				ProcessHubProperties properties, ObjectProvider<Clock> clock, ListableBeanFactory beanFactory,
 				Environment environment) {
+			if (connections == null) {
+				return null;
+			}
+			DataSource dataSource = dataSources.getObject();
 			StoreProperties store = properties.store();
 			String application = StringUtils.hasText(store.application()) ? store.application()
 					: ApplicationName.of(beanFactory, environment);
 			Clock storeClock = clock.getIfUnique(Clock::systemUTC);
 			Set<String> storedHubs = NameColumnsCheck.storedHubs(properties, beanFactory, environment);
-			return StartupWatchdog.call("the database, to check the tables of the process store", () -> {
-				ProcessStore created = JdbcStores.create(dataSource, connections.dataSource(), schema, store.jdbc(),
+			return StartupWatchdog.call("the database, to set up the tables of the process store", () -> {
+				ProcessStore created = JdbcStores.create(dataSource, connections.dataSource(), store.jdbc(),
 						application, storeClock);
 				new NameColumnsCheck(PrimaryDataSource.of(dataSource), store.jdbc().tablePrefix()).check(properties,
 						storedHubs);
@@ -140,21 +160,25 @@ public final class ProcessStoreAutoConfiguration {
 		 */
 		@Bean
 		@DependsOn("processHubStore")
-		ClusterTables processHubClusterTables(DataSource dataSource, ProcessHubProperties properties,
-				Environment environment) {
+		@Nullable ClusterTables processHubClusterTables(StoreDatabase database, ObjectProvider<DataSource> dataSources,
+				ProcessHubProperties properties, Environment environment) {
+			if (database instanceof StoreDatabase.Unusable) {
+				return null;
+			}
 			String cluster = ClusterName.of(properties.cluster().name());
 			boolean generatedForTest = cluster.equals(environment.getProperty(ClusterName.GENERATED_PROPERTY));
-			return new ClusterTables(dataSource, properties.store().jdbc(), cluster, generatedForTest);
+			return new ClusterTables(dataSources.getObject(), properties.store().jdbc(), cluster, generatedForTest);
 		}
 
 		/**
-		 * Return {@code null} with any other discovery. Ahead-of-time processing would
-		 * evaluate a condition on the property at build time.
+		 * Nodes register in the table whatever their discovery, so that two clusters on
+		 * one store notice each other.
 		 */
 		@Bean
 		@ConditionalOnMissingBean
-		@Nullable NodeTable processHubNodeTable(ClusterTables tables, ProcessHubProperties properties) {
-			return (properties.cluster().discovery() == ClusterSettings.Discovery.JDBC) ? tables.openNodeTable() : null;
+		@Nullable NodeTable processHubNodeTable(@Nullable ClusterTables tables, ProcessHubProperties properties) {
+			boolean requested = properties.cluster().discovery() == ClusterSettings.Discovery.JDBC;
+			return (tables != null && (requested || tables.canDetectOtherNodes())) ? tables.openNodeTable() : null;
 		}
 
 	}

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,10 +31,10 @@ import org.springframework.jdbc.datasource.init.ScriptException;
 import org.springframework.util.StringUtils;
 
 import io.processhub.autoconfigure.StoreProperties;
-import io.processhub.logging.StartupWatchdog;
 
 /**
- * Creates the tables of the process store if they do not exist.
+ * Runs a script that creates tables of the process store. This is not a bean, so that the
+ * script runs only if a table is missing.
  */
 final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 
@@ -46,47 +47,43 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	private static final Pattern NAMES = Pattern
 		.compile(DEFAULT_PREFIX + "(PROCESS\\b|MESSAGE\\b|JOURNAL\\b|NODE\\b|MEMBER_LIST\\b)?");
 
-	private static final String MESSAGES = "classpath:io/processhub/store/jdbc/messages-@@platform@@.sql";
-
 	private final String tablePrefix;
 
 	/**
-	 * Whether an error in a schema script causes an exception. The first run ignores
-	 * errors, because several nodes may create the tables concurrently. If a table is
-	 * then missing, {@link #diagnoseFailure()} sets this flag and runs the scripts again.
+	 * Whether an error in the script causes an exception.
 	 */
 	private boolean strict;
 
-	ProcessStoreSchema(DataSource dataSource, StoreProperties.Jdbc properties) {
-		this(dataSource, properties, List.of(resolve(dataSource, properties, properties.schema()),
-				"optional:" + messagesScript(dataSource, properties)));
-	}
-
-	ProcessStoreSchema(DataSource dataSource, StoreProperties.Jdbc properties, List<String> scripts) {
-		super(dataSource, settings(properties, scripts));
+	/**
+	 * Create an instance for one script.
+	 * @param script the location of the script, without a placeholder
+	 */
+	ProcessStoreSchema(DataSource dataSource, StoreProperties.Jdbc properties, String script) {
+		super(dataSource, settings(properties, script));
 		this.tablePrefix = properties.tablePrefix();
 	}
 
-	private static DatabaseInitializationSettings settings(StoreProperties.Jdbc properties, List<String> scripts) {
+	private static DatabaseInitializationSettings settings(StoreProperties.Jdbc properties, String script) {
 		DatabaseInitializationSettings settings = new DatabaseInitializationSettings();
 		settings.setMode(DatabaseInitializationMode.valueOf(properties.initializeSchema().name()));
-		settings.setSchemaLocations(scripts);
+		settings.setSchemaLocations(List.of(script));
 		return settings;
 	}
 
 	/**
-	 * Return the location of the script that creates the message table. The script exists
-	 * for some databases only.
+	 * Return the location of a script in the jar. A script exists for the supported
+	 * databases only.
+	 * @param name the name of the script, such as {@code messages}
 	 */
-	static String messagesScript(DataSource dataSource, StoreProperties.Jdbc properties) {
+	static String script(DataSource dataSource, StoreProperties.Jdbc properties, String name) {
+		String location = "classpath:io/processhub/store/jdbc/%s-@@platform@@.sql".formatted(name);
 		try {
-			return resolve(dataSource, properties, MESSAGES);
+			return resolve(dataSource, properties, location);
 		}
 		catch (IllegalStateException ex) {
-			// Spring Boot cannot detect the database platform. Return the location with
-			// its @@platform@@ placeholder, which matches no script. The message script
-			// is optional, so it is skipped.
-			return MESSAGES;
+			// Spring Boot cannot detect the database platform. The location with its
+			// placeholder matches no script.
+			return location;
 		}
 	}
 
@@ -110,12 +107,16 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 	}
 
 	/**
-	 * Run the scripts again without ignoring errors, to find out why the table is
-	 * missing.
-	 * @return the script error, or {@code null} if the scripts succeed or schema
-	 * initialization is disabled
+	 * Run the script if a table is missing and the settings allow that. The first run
+	 * ignores errors, because several nodes may create the tables concurrently. If the
+	 * table is still missing, a second run finds out why.
+	 * @param exists tests whether the table exists
+	 * @return the error of the second run, or {@code null} if there is none
 	 */
-	@Nullable ScriptException diagnoseFailure() {
+	@Nullable ScriptException createUnless(BooleanSupplier exists) {
+		if (exists.getAsBoolean() || !initializeDatabase() || exists.getAsBoolean()) {
+			return null;
+		}
 		this.strict = true;
 		try {
 			initializeDatabase();
@@ -123,18 +124,6 @@ final class ProcessStoreSchema extends DataSourceScriptDatabaseInitializer {
 		}
 		catch (ScriptException ex) {
 			return ex;
-		}
-	}
-
-	@Override
-	public boolean initializeDatabase() {
-		try {
-			return StartupWatchdog.call("the database, to create the tables of the process store",
-					super::initializeDatabase);
-		}
-		catch (IllegalStateException ex) {
-			JdbcStores.checkSupported(new JdbcTemplate(getDataSource()), ex);
-			throw ex;
 		}
 	}
 

@@ -31,8 +31,6 @@ class JdbcStoresTests {
 
 	private final SingleConnectionDataSource database = new SingleConnectionDataSource("jdbc:h2:mem:", true);
 
-	private final ProcessStoreSchema schema = new ProcessStoreSchema(this.database, PROPERTIES);
-
 	@AfterEach
 	void close() {
 		this.database.destroy();
@@ -40,7 +38,7 @@ class JdbcStoresTests {
 
 	@Test
 	void lostConnectionIsNotReportedAsAMissingTable() {
-		this.schema.initializeDatabase();
+		create();
 		new JdbcTemplate(this.database).execute("SHUTDOWN");
 		assertThatExceptionOfType(InvalidHubPropertyException.class).isThrownBy(this::create)
 			.withMessageContaining("has failed to query")
@@ -48,12 +46,12 @@ class JdbcStoresTests {
 	}
 
 	@Test
-	void tableThatOnlyTheSecondRunOfTheScriptsCreatesIsUsed() {
+	void missingTableIsCreated() {
 		assertThat(create().contains("hub", "id")).isFalse();
 	}
 
 	private JdbcProcessStore create() {
-		return JdbcStores.create(this.database, this.database, this.schema, PROPERTIES, null, Clock.systemUTC());
+		return JdbcStores.create(this.database, this.database, PROPERTIES, null, Clock.systemUTC());
 	}
 
 }

@@ -18,7 +18,6 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,8 +27,6 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -51,7 +48,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link ProcessStoreAutoConfiguration}.
  */
 @Tag("integration")
-@ExtendWith(OutputCaptureExtension.class)
 class ProcessStoreAutoConfigurationTests {
 
 	private static final String JDBC = "processhub.store.type=jdbc";
@@ -155,14 +151,6 @@ class ProcessStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void databaseInMemoryIsForTestsOnly(CapturedOutput output) {
-		withDatabase().withPropertyValues(asDocumented()).run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).doesNotContain("in the memory of this node");
-		this.runner.withPropertyValues(asDocumented()).run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("in the memory of this node");
-	}
-
-	@Test
 	void databaseThatIsAwayIsExplained() {
 		this.runner
 			.withPropertyValues(JDBC, "spring.datasource.url=jdbc:h2:file:/dev/null/none;IFEXISTS=TRUE",
@@ -192,7 +180,8 @@ class ProcessStoreAutoConfigurationTests {
 			.run((context) -> assertThat(context).getFailure()
 				.hasStackTraceContaining("The table PROCESSHUB_PROCESS of the process store cannot be created: "
 						+ "Not enough rights for object \"PUBLIC\"")
-				.hasStackTraceContaining("Let the database user do that, or create the table with Flyway"));
+				.hasStackTraceContaining(
+						"Let the database user create tables, or run the scripts classpath:io/processhub/store/jdbc/schema-h2.sql"));
 	}
 
 	@ParameterizedTest
@@ -207,10 +196,11 @@ class ProcessStoreAutoConfigurationTests {
 
 	@Test
 	void storeIsAskedForOnlyIfItIsMissing() {
-		this.runner.run((context) -> assertThat(context).getFailure()
-			.rootCause()
-			.hasMessageContaining("The process types [account] of hub 'default' are durable = STORE")
-			.hasMessageContaining("Set 'processhub.store.type' to 'jdbc'"));
+		this.runner.withPropertyValues("processhub.store.type=none")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("The process types [account] of hub 'default' are durable = STORE")
+				.hasMessageContaining("Set 'processhub.store.type' to 'jdbc'"));
 	}
 
 	@Test
