@@ -32,9 +32,7 @@ class HotSwapE2eTests {
 
 	@RegisterExtension
 	static final SampleCluster cluster = new SampleCluster("512m", "--sample.replay.enabled=false",
-			"--processhub.hubs.default.migration.strategy=hot-swap",
-			"--processhub.hubs.default.migration.handover=true",
-			"--processhub.hubs.default.migration.confirm-handover=true");
+			"--processhub.hubs.default.migration.strategy=hot-swap");
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 

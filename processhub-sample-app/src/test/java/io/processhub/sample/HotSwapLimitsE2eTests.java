@@ -35,8 +35,7 @@ class HotSwapLimitsE2eTests {
 
 	@RegisterExtension
 	static final SampleCluster cluster = new SampleCluster("512m", "--sample.replay.enabled=false",
-			"--processhub.hubs.default.supervisor.shutdown-timeout=1s", OPTION + "strategy=hot-swap",
-			OPTION + "handover=true", OPTION + "confirm-handover=true");
+			"--processhub.hubs.default.supervisor.shutdown-timeout=1s", OPTION + "strategy=hot-swap");
 
 	/**
 	 * Each limit is longer than its default, and the devices need it.

@@ -57,10 +57,9 @@ class OtherQuorumsE2eTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "strategy=static-quorum, quorum-size=2, startup-confirm=true",
-			"strategy=majority-quorum, initial-cluster-size=3, track-max-size=true" })
-	void firstNodeWaitsForAnother(String strategy, String size, String option) {
-		cluster.startAnew(OPTION + strategy, OPTION + size, OPTION + option);
+	@CsvSource({ "strategy=static-quorum, quorum-size=2", "strategy=majority-quorum, initial-cluster-size=3" })
+	void firstNodeWaitsForAnother(String strategy, String size) {
+		cluster.startAnew(OPTION + strategy, OPTION + size);
 		SampleNode first = cluster.addNode();
 		first.post("/api/devices/early").expectError(HttpStatus.SERVICE_UNAVAILABLE, HubPartitionedException.class);
 		cluster.ensureNodes(2);

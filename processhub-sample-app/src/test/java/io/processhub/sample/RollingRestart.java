@@ -26,8 +26,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class RollingRestart {
 
 	/**
-	 * An argument of each node: calls may take long where the nodes that start and those
-	 * that work share a processor or two, but none may fail.
+	 * An argument of each node. Calls may take long where the nodes that start and those
+	 * that work share a processor or two, but none may stall for as long as the default
+	 * timeout allows.
 	 */
 	static final String PATIENCE = "--processhub.hubs.default.call-timeout=20s";
 
@@ -48,9 +49,7 @@ final class RollingRestart {
 	 * @return the arguments
 	 */
 	static List<String> handingOverBy(String migration) {
-		String prefix = "--processhub.hubs.default.migration.";
-		return migration.equals("hot-swap") ? List.of(prefix + "strategy=hot-swap", prefix + "handover=true")
-				: List.of(prefix + "strategy=" + migration);
+		return List.of("--processhub.hubs.default.migration.strategy=" + migration);
 	}
 
 	/**

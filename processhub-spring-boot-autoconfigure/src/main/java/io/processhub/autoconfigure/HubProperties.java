@@ -26,7 +26,8 @@ import io.processhub.strategy.ReplicationModel;
  * @param primary Whether this hub is used when no hub is specified. Required on one hub
  * if there are several and none has the id 'default'.
  * @param callTimeout How long a call waits for its reply, unless the caller sets a
- * timeout.
+ * timeout. Keep it longer than the failure detection, so that a call outlasts the
+ * failover from an unresponsive node.
  * @param discoveryInterval How often each node announces itself to other nodes.
  * @param purgeInterval Minimum time for which a node keeps the tombstone of a stopped
  * process, so that a late update does not bring the process back.
@@ -57,7 +58,7 @@ import io.processhub.strategy.ReplicationModel;
  * @since 0.1.0
  */
 @ConfigurationPropertiesSource
-public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValue("5s") Duration callTimeout,
+public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValue("30s") Duration callTimeout,
 		@DefaultValue("10s") Duration discoveryInterval, @DefaultValue("15s") Duration purgeInterval,
 		@DefaultValue("15s") Duration migrationBaseTimeout, @DefaultValue("60s") Duration deadlockRecoveryTimeout,
 		@DefaultValue("2048") int maxConcurrentMigrations, @Nullable Duration maxMoveDelay,
@@ -150,14 +151,14 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	 * @param strategy Strategy that decides how processes move to another node: a
 	 * built-in one, or the name of a bean.
 	 * @param properties Options of a custom strategy.
-	 * @param handover Whether the new instance of a NONE or AUTO process, or of a
+	 * @param handover Whether the new instance of a NONE or PERIODIC process, or of a
 	 * background process with CLUSTER, receives the state of the old one, for 'hot-swap'.
 	 * With 'cold-swap' it always does.
 	 * @param retention How long the state of the old instance is kept after the switch,
 	 * in case the new one fails, for 'hot-swap'.
 	 * @param confirmHandover Whether the old instance is kept until the target node has
-	 * confirmed that the new one runs with its state, for 'hot-swap'. Requires
-	 * 'handover'.
+	 * confirmed that the new one runs with its state, for 'hot-swap'. It is off if
+	 * 'handover' is false.
 	 * @param handoverDataWait How long to wait for the state of a busy instance before
 	 * the move is aborted, for 'hot-swap'. Requires 'handover', and must be shorter than
 	 * 'child-migration-timeout'.
@@ -166,8 +167,8 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	 * counts only with 'confirm-handover'.
 	 */
 	public record Migration(@DefaultValue("cold-swap") String strategy, @DefaultValue Map<String, String> properties,
-			@DefaultValue("false") boolean handover, @DefaultValue("5s") Duration retention,
-			@DefaultValue("false") boolean confirmHandover, @DefaultValue("3s") Duration handoverDataWait,
+			@DefaultValue("true") boolean handover, @DefaultValue("5s") Duration retention,
+			@DefaultValue("true") boolean confirmHandover, @DefaultValue("3s") Duration handoverDataWait,
 			@DefaultValue("10s") Duration childMigrationTimeout) {
 
 		public Migration {
@@ -212,7 +213,7 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	 * 'dynamic-quorum' requires. Choose more than half in both cases. By default it is
 	 * not set, but these two strategies require it.
 	 * @param startupConfirm Whether the quorum is required from the start, for
-	 * 'static-quorum'. By default a cluster that has never reached the quorum size runs
+	 * 'static-quorum'. If false, a cluster that has never reached the quorum size runs
 	 * with fewer nodes.
 	 * @param thresholdTime Time window within which several node losses are treated as a
 	 * single loss, for 'dynamic-quorum'.
@@ -224,7 +225,7 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	 */
 	public record PartitionTolerance(@DefaultValue("divergence") String strategy,
 			@DefaultValue Map<String, String> properties, @Nullable Integer quorumSize,
-			@DefaultValue("false") boolean startupConfirm, @DefaultValue("30s") Duration thresholdTime,
+			@DefaultValue("true") boolean startupConfirm, @DefaultValue("30s") Duration thresholdTime,
 			@DefaultValue("1") int initialClusterSize, @DefaultValue("true") boolean trackMaxSize) {
 
 		public PartitionTolerance {

@@ -5,7 +5,6 @@
 
 package io.processhub.autoconfigure;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -108,9 +107,6 @@ class HubPropertiesFailureAnalyzer extends AbstractFailureAnalyzer<BindException
 			return null;
 		}
 		Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(descriptor.getType());
-		if (type == Duration.class) {
-			return "Use a duration such as 500ms, 10s, 2m or PT10S.";
-		}
 		if (type == Boolean.class) {
 			return "Use 'true' or 'false'.";
 		}

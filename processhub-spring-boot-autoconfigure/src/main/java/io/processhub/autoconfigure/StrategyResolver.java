@@ -138,7 +138,8 @@ final class StrategyResolver {
 	private HotSwap hotSwap(String hub, HubProperties.Migration properties) {
 		String handover = property(hub, "migration.handover");
 		Duration wait = properties.handoverDataWait();
-		if (properties.confirmHandover() && !properties.handover()) {
+		if (!properties.handover() && properties.confirmHandover()
+				&& this.options.isSet(hub, "migration", "confirm-handover")) {
 			throw new InvalidHubPropertyException(handover,
 					"The property '%s' is true, but '%s' is false: there is no handover to be confirmed."
 						.formatted(property(hub, "migration.confirm-handover"), handover),
@@ -158,7 +159,8 @@ final class StrategyResolver {
 							DurationStyle.SIMPLE.print(wait), timeoutProperty, DurationStyle.SIMPLE.print(timeout)),
 					"Make the wait shorter or the timeout longer: the wait is a part of the whole move.", null);
 		}
-		return new HotSwap(properties.handover(), properties.retention(), properties.confirmHandover(), wait, timeout);
+		return new HotSwap(properties.handover(), properties.retention(),
+				properties.handover() && properties.confirmHandover(), wait, timeout);
 	}
 
 	private SynchronizationStrategy synchronization(String hub, HubProperties.Synchronization properties) {

@@ -154,9 +154,7 @@ public final class HubTaskScanner {
 				.map(TaskType::of)
 				.filter(Objects::nonNull)
 				.forEach((other) -> checkDistinct(task, other));
-			String text = resolve(annotation.shutdownTimeout(), "");
-			Duration timeout = text.isEmpty() ? null : this.durations.apply(text);
-			Assert.isTrue(timeout == null || !timeout.isNegative(), "'shutdownTimeout' must not be negative");
+			Duration timeout = TaskLimits.shutdownTimeout(resolve(annotation.shutdownTimeout(), ""));
 			task.names()
 				.all()
 				.stream()
@@ -207,9 +205,8 @@ public final class HubTaskScanner {
 		return new TaskType(name, argument, HandlerMethod.of(method, bean.userClass(), this.durations),
 				(task, context) -> invocable.invoke(receiver.obtain(), new Object[] { task, context }),
 				TaskLimits.concurrency(resolve(annotation.concurrency(), "")),
-				TaskLimits.interval(resolve(annotation.rate(), ""), this.durations),
-				TaskLimits.key(annotation.per(), method),
-				TaskLimits.timeout(resolve(annotation.timeout(), ""), this.durations),
+				TaskLimits.interval(resolve(annotation.rate(), "")), TaskLimits.key(annotation.per(), method),
+				TaskLimits.timeout(resolve(annotation.timeout(), "")),
 				TypeNames.of(name, formerNames(method, annotation, argument)));
 	}
 

@@ -28,6 +28,7 @@ import org.springframework.util.ClassUtils;
 
 import io.processhub.annotation.HubTask;
 import io.processhub.supervisor.definition.TaskType;
+import io.processhub.time.DurationParser;
 import io.processhub.time.Durations;
 
 /**
@@ -52,7 +53,7 @@ final class TaskLimits {
 	/**
 	 * Convert a rate to the time between two starts.
 	 */
-	static Duration interval(String rate, Function<String, Duration> durations) {
+	static Duration interval(String rate) {
 		if (rate.isEmpty()) {
 			return Duration.ZERO;
 		}
@@ -60,18 +61,36 @@ final class TaskLimits {
 		Assert.isTrue(parts.matches(),
 				() -> "the rate '%s' must have a form such as 100/s or 5/10m, with the unit ms, s, m, h or d"
 					.formatted(rate));
-		return durations.apply(Objects.requireNonNullElse(parts.group(2), "1") + parts.group(3))
+		return DurationParser.parse(Objects.requireNonNullElse(parts.group(2), "1") + parts.group(3))
 			.dividedBy(Long.parseLong(parts.group(1)));
 	}
 
-	static @Nullable Duration timeout(String text, Function<String, Duration> durations) {
+	static @Nullable Duration timeout(String text) {
 		if (text.isEmpty()) {
 			return null;
 		}
-		Duration timeout = durations.apply(text);
+		Duration timeout = parse("timeout", text);
 		Assert.isTrue(timeout.compareTo(Duration.ZERO) > 0,
 				() -> "the timeout '%s' must be positive, or empty for no timeout".formatted(text));
 		return Durations.bounded(timeout);
+	}
+
+	static @Nullable Duration shutdownTimeout(String text) {
+		if (text.isEmpty()) {
+			return null;
+		}
+		Duration timeout = parse("shutdownTimeout", text);
+		Assert.isTrue(!timeout.isNegative(), "'shutdownTimeout' must not be negative");
+		return timeout;
+	}
+
+	private static Duration parse(String attribute, String text) {
+		try {
+			return DurationParser.parse(text);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException("the %s %s".formatted(attribute, ex.getMessage()), ex);
+		}
 	}
 
 	static Function<Object, String> key(String per, Method method) {

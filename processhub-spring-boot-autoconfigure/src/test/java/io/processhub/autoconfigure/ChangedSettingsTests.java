@@ -113,16 +113,16 @@ class ChangedSettingsTests {
 	void hotSwapWithoutHandoverIsReportedForStateInMemory(CapturedOutput output) {
 		ApplicationContextRunner hotSwap = this.runner.withUserConfiguration(Account.class, Room.class)
 			.withPropertyValues(HUB + "migration.strategy=hot-swap");
-		start(hotSwap.withPropertyValues(HUB + "migration.handover=true"));
-		assertThat(output).doesNotContain("have state");
 		start(hotSwap);
+		assertThat(output).doesNotContain("have state");
+		start(hotSwap.withPropertyValues(HUB + "migration.handover=false"));
 		assertThat(output).contains("[room] have state", HUB + "migration.handover");
 	}
 
 	@Test
 	void hotSwapWithoutHandoverIsReportedForABackgroundProcessWithClusterState(CapturedOutput output) {
 		start(this.runner.withUserConfiguration(ClusterRoom.class, ClusterPoller.class, StoredPoller.class)
-			.withPropertyValues(HUB + "migration.strategy=hot-swap"));
+			.withPropertyValues(HUB + "migration.strategy=hot-swap", HUB + "migration.handover=false"));
 		assertThat(output).contains("[cluster-poller] have state");
 	}
 

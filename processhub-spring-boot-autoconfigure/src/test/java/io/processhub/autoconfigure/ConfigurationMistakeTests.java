@@ -82,6 +82,12 @@ class ConfigurationMistakeTests {
 						      call-timeout: soon
 						""", "The value 'soon' of the property 'processhub.hubs.orders.call-timeout' is not valid.",
 						"application.yml] - 4:21", "Use a duration such as 500ms, 10s, 2m or PT10S."),
+				new Mistake("a duration without a unit", """
+						processhub:
+						  messages:
+						    keep-keys: 7
+						""", "The value '7' of the property 'processhub.messages.keep-keys' is not valid.",
+						"application.yml] - 3:16", "'7' has no unit. Add ms, s, m, h or d, as in 7s or 7d."),
 				new Mistake("a duration that is too short", """
 						processhub:
 						  hubs:
@@ -213,6 +219,7 @@ class ConfigurationMistakeTests {
 						    orders:
 						      migration:
 						        strategy: hot-swap
+						        handover: false
 						        confirm-handover: true
 						""",
 						"'processhub.hubs.orders.migration.confirm-handover' is true, but "

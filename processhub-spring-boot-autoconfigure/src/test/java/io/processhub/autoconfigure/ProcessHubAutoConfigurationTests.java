@@ -79,7 +79,7 @@ class ProcessHubAutoConfigurationTests {
 		this.runner.run((context) -> {
 			assertThat(context.getBean(ProcessHubs.class).ids()).containsExactly("default");
 			RecordingHubFactory.FakeHub hub = hub(context, "default");
-			assertThat(hub.settings()).isEqualTo(EngineDefaults.settings("default"));
+			assertThat(hub.settings()).isEqualTo(EngineDefaults.settings("default", Duration.ofSeconds(30)));
 			HubEngineStrategies strategies = hub.strategies();
 			assertThat(strategies.distribution()).isInstanceOf(ConsistentHashing.class);
 			assertThat(strategies.redundancy()).isInstanceOf(Singularity.class);
@@ -183,22 +183,30 @@ class ProcessHubAutoConfigurationTests {
 		String prefix = "processhub.hubs.default.migration.";
 		this.runner.withPropertyValues(prefix + "strategy=hot-swap")
 			.run((context) -> assertThat(hub(context, "default").strategies().migration()).isEqualTo(
-					new HotSwap(false, Duration.ofSeconds(5), false, Duration.ofSeconds(3), Duration.ofSeconds(10))));
+					new HotSwap(true, Duration.ofSeconds(5), true, Duration.ofSeconds(3), Duration.ofSeconds(10))));
 		this.runner
-			.withPropertyValues(prefix + "strategy=hot-swap", prefix + "handover=true", prefix + "retention=1s",
-					prefix + "confirm-handover=true", prefix + "handover-data-wait=2s",
+			.withPropertyValues(prefix + "strategy=hot-swap", prefix + "retention=1s",
+					prefix + "confirm-handover=false", prefix + "handover-data-wait=2s",
 					prefix + "child-migration-timeout=4s")
 			.run((context) -> assertThat(hub(context, "default").strategies().migration()).isEqualTo(
-					new HotSwap(true, Duration.ofSeconds(1), true, Duration.ofSeconds(2), Duration.ofSeconds(4))));
+					new HotSwap(true, Duration.ofSeconds(1), false, Duration.ofSeconds(2), Duration.ofSeconds(4))));
+	}
+
+	@Test
+	void hotSwapWithoutHandoverNeedsNoFurtherOption() {
+		String prefix = "processhub.hubs.default.migration.";
+		this.runner.withPropertyValues(prefix + "strategy=hot-swap", prefix + "handover=false")
+			.run((context) -> assertThat(hub(context, "default").strategies().migration()).isEqualTo(
+					new HotSwap(false, Duration.ofSeconds(5), false, Duration.ofSeconds(3), Duration.ofSeconds(10))));
 	}
 
 	@Test
 	void quorumStrategiesGetTheirOptions() {
 		String prefix = "processhub.hubs.default.partition-tolerance.";
-		assertPartitionTolerance(new StaticQuorum(3, false), prefix + "strategy=static-quorum",
+		assertPartitionTolerance(new StaticQuorum(3, true), prefix + "strategy=static-quorum",
 				prefix + "quorum-size=3");
-		assertPartitionTolerance(new StaticQuorum(3, true), prefix + "strategy=static-quorum", prefix + "quorum-size=3",
-				prefix + "startup-confirm=true");
+		assertPartitionTolerance(new StaticQuorum(3, false), prefix + "strategy=static-quorum",
+				prefix + "quorum-size=3", prefix + "startup-confirm=false");
 		assertPartitionTolerance(new DynamicQuorum(60, Duration.ofSeconds(30)), prefix + "strategy=dynamic-quorum",
 				prefix + "quorum-size=60");
 		assertPartitionTolerance(new DynamicQuorum(60, Duration.ofMinutes(2)), prefix + "strategy=dynamic-quorum",

@@ -181,8 +181,8 @@ class ProcessHubFailureTests {
 	@Test
 	void confirmationOfNoHandoverIsNamed() {
 		String prefix = "processhub.hubs.orders.migration.";
-		failure(this.runner.withPropertyValues(prefix + "strategy=hot-swap", prefix + "confirm-handover=true"),
-				(analysis) -> {
+		failure(this.runner.withPropertyValues(prefix + "strategy=hot-swap", prefix + "handover=false",
+				prefix + "confirm-handover=true"), (analysis) -> {
 					assertThat(analysis.getDescription()).contains("'" + prefix + "confirm-handover' is true")
 						.contains("'" + prefix + "handover' is false");
 					assertThat(analysis.getAction()).contains("Set '" + prefix + "handover' to true");
@@ -192,8 +192,8 @@ class ProcessHubFailureTests {
 	@Test
 	void waitForAStateThatIsNotHandedOverIsNamed() {
 		String prefix = "processhub.hubs.orders.migration.";
-		failure(this.runner.withPropertyValues(prefix + "strategy=hot-swap", prefix + "handover-data-wait=3s"),
-				(analysis) -> {
+		failure(this.runner.withPropertyValues(prefix + "strategy=hot-swap", prefix + "handover=false",
+				prefix + "handover-data-wait=3s"), (analysis) -> {
 					assertThat(analysis.getDescription()).contains("'" + prefix + "handover-data-wait' is set")
 						.contains("'" + prefix + "handover' is false");
 					assertThat(analysis.getAction()).contains("Set '" + prefix + "handover' to true");
@@ -204,7 +204,7 @@ class ProcessHubFailureTests {
 	@CsvSource({ "handover-data-wait=10s, 10000ms, 10000ms", "child-migration-timeout=2s, 3000ms, 2000ms" })
 	void waitThatIsLongerThanTheWholeMoveIsNamed(String option, String wait, String timeout) {
 		String prefix = "processhub.hubs.orders.migration.";
-		failure(this.runner.withPropertyValues(prefix + "strategy=hot-swap", prefix + "handover=true", prefix + option),
+		failure(this.runner.withPropertyValues(prefix + "strategy=hot-swap", prefix + option),
 				(analysis) -> assertThat(analysis.getDescription()).isEqualTo(
 						"The property '%shandover-data-wait' is %s, which is not shorter than ".formatted(prefix, wait)
 								+ "'%schild-migration-timeout' with %s.".formatted(prefix, timeout)));

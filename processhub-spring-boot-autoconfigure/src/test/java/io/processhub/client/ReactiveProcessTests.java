@@ -191,7 +191,7 @@ class ReactiveProcessTests {
 	void timeoutFailsTheMonoAndCancelsAReadOnlyHandler() throws Exception {
 		CompletableFuture<Integer> call = this.account.quote().toFuture();
 		this.gateway.next();
-		this.time.advanceWithoutWaiting(Duration.ofSeconds(6));
+		this.time.advanceWithoutWaiting(Duration.ofSeconds(31));
 		assertThat(call).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(CallTimeoutException.class);
 		assertThat(this.gateway.nextEvent()).isEqualTo("cancelled");
 	}

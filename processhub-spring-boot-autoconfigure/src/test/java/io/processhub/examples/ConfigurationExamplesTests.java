@@ -71,7 +71,7 @@ class ConfigurationExamplesTests {
 		assertThat(properties.hubs()).containsOnlyKeys("orders", "devices");
 		assertThat(properties.hubs().get("orders").callTimeout()).hasSeconds(2);
 		assertThat(properties.hubs().get("orders").partitionTolerance().quorumSize()).isEqualTo(2);
-		assertThat(properties.hubs().get("devices").callTimeout()).hasSeconds(5);
+		assertThat(properties.hubs().get("devices").callTimeout()).hasSeconds(30);
 	}
 
 	@ParameterizedTest

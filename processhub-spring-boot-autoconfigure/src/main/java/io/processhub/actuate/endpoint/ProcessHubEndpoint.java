@@ -10,6 +10,7 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -20,10 +21,13 @@ import io.processhub.core.ProcessHubs;
 /**
  * {@link Endpoint @Endpoint} that exposes the hubs of this application. All data is read
  * from local memory.
+ * <p>
+ * The endpoint is read-only by default. The write operations of its web extension require
+ * {@code management.endpoint.processhub.access=unrestricted}.
  *
  * @since 0.1.0
  */
-@Endpoint(id = "processhub")
+@Endpoint(id = "processhub", defaultAccess = Access.READ_ONLY)
 public class ProcessHubEndpoint {
 
 	private final ProcessHubs hubs;

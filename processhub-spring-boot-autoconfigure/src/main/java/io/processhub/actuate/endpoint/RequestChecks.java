@@ -34,6 +34,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
 import org.springframework.util.ClassUtils;
 
+import io.processhub.time.DurationParser;
+
 /**
  * Rejects HTTP requests to the {@link ProcessHubEndpoint} that have unknown parameters or
  * invalid values, with a message that explains the problem. On its own, Spring Boot
@@ -128,7 +130,14 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 			return badRequest(
 					"A parameter is null, which could select too many messages. Set a value, or leave it out");
 		}
-		arguments.replaceAll((name, value) -> value(known.get(name), value));
+		for (Map.Entry<String, @Nullable Object> argument : arguments.entrySet()) {
+			try {
+				argument.setValue(value(known.get(argument.getKey()), argument.getValue()));
+			}
+			catch (IllegalArgumentException ex) {
+				return badRequest("The value of '%s' is not valid: %s".formatted(argument.getKey(), ex.getMessage()));
+			}
+		}
 		SecurityContext security = context.resolveArgument(SecurityContext.class);
 		try {
 			return invoker
@@ -157,13 +166,16 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 		return names.stream().map((name) -> "'" + name + "'").collect(Collectors.joining(", "));
 	}
 
-	// Parse the value of a list parameter if it is JSON text. Spring's own conversion
-	// from String to List would split the text at every comma.
 	private static @Nullable Object value(@Nullable OperationParameter parameter, @Nullable Object value) {
-		if (parameter == null || parameter.getType() != List.class || !(value instanceof String text)) {
+		if (parameter == null || !(value instanceof String text)) {
 			return value;
 		}
-		List<String> elements = NestedJson.elements(text);
+		if (parameter.getType() == Duration.class) {
+			return text.isBlank() ? null : DurationParser.parse(text);
+		}
+		// Parse the value of a list parameter if it is JSON text. Spring's own conversion
+		// from String to List would split the text at every comma.
+		List<String> elements = (parameter.getType() == List.class) ? NestedJson.elements(text) : null;
 		return (elements != null) ? elements : value;
 	}
 
@@ -173,9 +185,6 @@ public final class RequestChecks implements OperationInvokerAdvisor {
 			return "Use " + list(Arrays.stream(wrapper.getEnumConstants())
 				.map((constant) -> ((Enum<?>) constant).name().toLowerCase(Locale.ROOT))
 				.toList()).replaceFirst("(.*), ", "$1 or ");
-		}
-		if (wrapper == Duration.class) {
-			return "Use a duration such as '30s' or '5m'";
 		}
 		if (wrapper == Boolean.class) {
 			return "Use 'true' or 'false'";

@@ -89,7 +89,7 @@ public final class EnvironmentVariableHubCheck {
 				"The environment variable '%s' defines a hub '%s', but is probably meant for the hub '%s'."
 					.formatted(variable, other, hub),
 				("Variables can only name hubs whose ids consist of lower-case letters and digits. Put a placeholder "
-						+ "into the properties of '%s', such as 'call-timeout: ${CALL_TIMEOUT:5s}', and set that "
+						+ "into the properties of '%s', such as 'call-timeout: ${CALL_TIMEOUT:30s}', and set that "
 						+ "variable instead.")
 					.formatted(hub),
 				null);

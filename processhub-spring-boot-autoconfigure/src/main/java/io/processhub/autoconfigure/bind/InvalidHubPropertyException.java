@@ -7,6 +7,8 @@ package io.processhub.autoconfigure.bind;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+
 import io.processhub.context.HubConfigurationException;
 
 /**
@@ -38,6 +40,16 @@ public class InvalidHubPropertyException extends HubConfigurationException {
 	public InvalidHubPropertyException(String property, String description, String action, @Nullable Throwable cause) {
 		super("", description, action, cause);
 		this.property = property;
+	}
+
+	/**
+	 * Create an exception that shows the value of a property and where it was set.
+	 */
+	static InvalidHubPropertyException of(ConfigurationProperty property, String action) {
+		return new InvalidHubPropertyException(property.getName().toString(),
+				"The value '%s' of the property '%s' is not valid.%s".formatted(property.getValue(), property.getName(),
+						PropertyChecks.origin(property)),
+				action, null);
 	}
 
 	/**

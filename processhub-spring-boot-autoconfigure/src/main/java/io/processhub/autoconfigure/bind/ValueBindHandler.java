@@ -7,6 +7,7 @@ package io.processhub.autoconfigure.bind;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.regex.Pattern;
 
@@ -29,11 +30,13 @@ import org.springframework.util.ObjectUtils;
  * <ul>
  * <li>a decimal number for an integer property, which would be truncated so that 10.000
  * becomes 10</li>
+ * <li>a duration without a unit, or with an upper-case M</li>
  * <li>a scalar value where nested properties are expected</li>
  * <li>a Kubernetes service link variable whose name collides with a property</li>
  * </ul>
  * This handler also binds an empty section to its defaults, which Spring Boot does only
- * from 4.1 on.
+ * from 4.1 on, and an empty value to its default, which Spring Boot would report as an
+ * unknown property.
  */
 public final class ValueBindHandler extends AbstractBindHandler {
 
@@ -53,36 +56,86 @@ public final class ValueBindHandler extends AbstractBindHandler {
 	@Override
 	public @Nullable Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 			Object result) {
-		ConfigurationProperty property = context.getConfigurationProperty();
-		if (isWhole(result) && property != null && hasPoint(property.getValue()) && PREFIX.isAncestorOf(name)
-				&& property.getName().equals(name)) {
-			throw invalid(property, "Use a whole number, without a point: 10000 rather than 10.000.");
+		ConfigurationProperty property = find(name, context);
+		if (property == null) {
+			return super.onSuccess(name, target, context, result);
 		}
+		if (isWhole(result) && hasPoint(property.getValue())) {
+			throw InvalidHubPropertyException.of(property,
+					"Use a whole number, without a point: 10000 rather than 10.000.");
+		}
+		if (isDuration(target)) {
+			return bindDuration(property, target, context);
+		}
+		DurationValues.checkElements(property, target, context);
 		return super.onSuccess(name, target, context, result);
 	}
 
 	@Override
 	public @Nullable Object onFailure(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 			Exception error) throws Exception {
+		ConfigurationProperty property = find(name, context);
+		if (property != null && error instanceof ConversionException && isDuration(target)) {
+			return bindDuration(property, target, context);
+		}
 		try {
 			return super.onFailure(name, target, context, error);
 		}
 		catch (ConversionException ex) {
-			if (PREFIX.isAncestorOf(name)) {
-				for (ConfigurationPropertySource source : context.getSources()) {
-					ConfigurationProperty property = source.getConfigurationProperty(name);
-					if (property != null) {
-						if (isEmptySection(property, target, ex)) {
-							return super.onSuccess(name, target, context,
-									new Binder().bindOrCreate(name, target, null));
-						}
-						explain(property, target, ex);
-						break;
-					}
+			if (property != null) {
+				if (isEmptySection(property, target, ex)) {
+					return super.onSuccess(name, target, context, new Binder().bindOrCreate(name, target, null));
 				}
+				explain(property, target, ex);
+				DurationValues.checkElements(property, target, context);
 			}
 			throw ex;
 		}
+	}
+
+	@Override
+	public void onFinish(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
+			@Nullable Object result) throws Exception {
+		ConfigurationProperty property = (result == null) ? find(name, context) : null;
+		if (property != null && DurationValues.resolve(property, context).toString().isBlank()) {
+			markAsBound(property, target, context);
+		}
+		super.onFinish(name, target, context, result);
+	}
+
+	private @Nullable Object bindDuration(ConfigurationProperty property, Bindable<?> target, BindContext context) {
+		Duration duration = DurationValues.parse(property, target, context);
+		if (duration == null) {
+			markAsBound(property, target, context);
+			return null;
+		}
+		return super.onSuccess(property.getName(), target, context, duration);
+	}
+
+	/**
+	 * Keep a property with an empty value from being reported as unknown.
+	 */
+	private void markAsBound(ConfigurationProperty property, Bindable<?> target, BindContext context) {
+		super.onSuccess(property.getName(), target, context, property.getValue());
+	}
+
+	/**
+	 * Return the property that has the given name, if that is a name of this library.
+	 */
+	private static @Nullable ConfigurationProperty find(ConfigurationPropertyName name, BindContext context) {
+		if (PREFIX.isAncestorOf(name)) {
+			for (ConfigurationPropertySource source : context.getSources()) {
+				ConfigurationProperty property = source.getConfigurationProperty(name);
+				if (property != null) {
+					return property;
+				}
+			}
+		}
+		return null;
+	}
+
+	private static boolean isDuration(Bindable<?> target) {
+		return target.getType().resolve() == Duration.class;
 	}
 
 	private static boolean isEmptySection(ConfigurationProperty property, Bindable<?> target,
@@ -104,15 +157,9 @@ public final class ValueBindHandler extends AbstractBindHandler {
 		}
 		Collection<String> names = PropertyNames.of(target.getType());
 		if (failure instanceof ConverterNotFoundException && !names.isEmpty()) {
-			throw invalid(property, "Give it properties rather than a value: %s.".formatted(Suggestions.list(names)));
+			throw InvalidHubPropertyException.of(property,
+					"Give it properties rather than a value: %s.".formatted(Suggestions.list(names)));
 		}
-	}
-
-	private static InvalidHubPropertyException invalid(ConfigurationProperty property, String action) {
-		return new InvalidHubPropertyException(property.getName().toString(),
-				"The value '%s' of the property '%s' is not valid.%s".formatted(property.getValue(), property.getName(),
-						PropertyChecks.origin(property)),
-				action, null);
 	}
 
 	private static boolean isWhole(Object value) {

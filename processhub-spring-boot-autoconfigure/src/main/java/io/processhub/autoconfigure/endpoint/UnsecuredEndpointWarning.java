@@ -23,7 +23,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Logs a warning if the write operations of the endpoint are exposed over HTTP without
- * Spring Security, as happens with {@code management.endpoints.web.exposure.include=*}.
+ * Spring Security, and only because of a setting for all endpoints, such as
+ * {@code management.endpoints.access.default=unrestricted}.
  */
 final class UnsecuredEndpointWarning implements SmartInitializingSingleton {
 
@@ -57,7 +58,7 @@ final class UnsecuredEndpointWarning implements SmartInitializingSingleton {
 
 	private static boolean isWritable(Environment environment) {
 		return new PropertiesEndpointAccessResolver(environment).accessFor(EndpointId.of("processhub"),
-				Access.UNRESTRICTED) == Access.UNRESTRICTED;
+				Access.READ_ONLY) == Access.UNRESTRICTED;
 	}
 
 	private static boolean isReachable(Environment environment) {

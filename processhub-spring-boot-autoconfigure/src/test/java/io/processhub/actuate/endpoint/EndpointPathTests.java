@@ -42,7 +42,8 @@ class EndpointPathTests {
 				Cart.class)
 			.properties(contextPath, servletPath, "spring.main.web-application-type=" + type, "server.port=0",
 					"server.shutdown=immediate", "management.endpoints.web.base-path=/",
-					"management.endpoints.web.exposure.include=processhub")
+					"management.endpoints.web.exposure.include=processhub",
+					"management.endpoint.processhub.access=unrestricted")
 			.run()) {
 			RestClient client = RestClient
 				.create("http://localhost:" + context.getEnvironment().getProperty("local.server.port") + prefix);

@@ -64,12 +64,12 @@ import static org.awaitility.Awaitility.await;
  * What the endpoint and the probes answer, whatever web server there is.
  */
 @SpringBootTest(classes = EndpointWebContract.Application.class, webEnvironment = WebEnvironment.RANDOM_PORT,
-		properties = { "management.endpoints.web.exposure.include=*", "management.endpoint.health.show-details=always",
+		properties = { "management.endpoints.web.exposure.include=*",
+				"management.endpoint.processhub.access=unrestricted", "management.endpoint.health.show-details=always",
 				"processhub.node-name=node-1", "processhub.show-states=true",
 				"processhub.messages.retry.max-attempts=1", "processhub.hubs.orders.primary=true",
 				"processhub.hubs.guarded.partition-tolerance.strategy=static-quorum",
-				"processhub.hubs.guarded.partition-tolerance.quorum-size=2",
-				"processhub.hubs.guarded.partition-tolerance.startup-confirm=true" })
+				"processhub.hubs.guarded.partition-tolerance.quorum-size=2" })
 @AutoConfigureTestProcessHub
 abstract class EndpointWebContract {
 
@@ -217,10 +217,15 @@ abstract class EndpointWebContract {
 		assertThat(reason(post("/processhub/orders/drain", "{\"node\": \"nowhere\"}", 400))).contains("'nowhere'",
 				"node-1");
 		assertThat(reason(post("/processhub/orders/drain", "{\"id\": \"a\"}", 400))).contains("Only 'move'");
-		assertThat(reason(post("/processhub/orders/drain", "{\"deadline\": \"soon\"}", 400))).contains("'30s'");
+		assertThat(reason(post("/processhub/orders/drain", "{\"deadline\": \"soon\"}", 400))).contains("'deadline'",
+				"such as 500ms, 10s");
+		assertThat(reason(post("/processhub/orders/drain", "{\"deadline\": 30}", 400))).contains("'deadline'",
+				"'30' has no unit");
+		assertThat(reason(post("/processhub/orders/drain", "{\"deadline\": \"5M\"}", 400)))
+			.contains("Write 5m for minutes");
 		assertThat(reason(post("/processhub/orders/drain", "{\"deadline\": \"-1s\"}", 400))).contains("negative");
 		assertThat(reason(post("/processhub/orders/undrain", "{\"deadline\": \"1s\"}", 400))).contains("Only 'drain'");
-		post("/processhub/orders/drain", "{\"deadline\": \"20s\"}", 204);
+		post("/processhub/orders/drain", "{\"deadline\": \" 20s \"}", 204);
 		assertThat(takesProcesses()).containsExactly(false, true);
 		assertThat(reason(exchange("POST", "/processhub/orders/drain?node=node-2", null, 400)))
 			.contains("application/json");

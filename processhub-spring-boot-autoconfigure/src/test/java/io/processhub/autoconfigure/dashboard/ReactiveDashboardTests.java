@@ -72,7 +72,8 @@ import static org.awaitility.Awaitility.await;
 @SpringBootTest(classes = ReactiveDashboardTests.Application.class, webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = { "spring.main.web-application-type=reactive", "processhub.dashboard.enabled=true",
 				"processhub.dashboard.read-only=false", "management.endpoints.web.base-path=/",
-				"management.endpoints.web.exposure.include=processhub,metrics", "processhub.cluster.discovery=none",
+				"management.endpoints.web.exposure.include=processhub,metrics",
+				"management.endpoint.processhub.access=unrestricted", "processhub.cluster.discovery=none",
 				"processhub.store.type=jdbc", "processhub.messages.retry.max-attempts=1" })
 @DirtiesContext
 class ReactiveDashboardTests {

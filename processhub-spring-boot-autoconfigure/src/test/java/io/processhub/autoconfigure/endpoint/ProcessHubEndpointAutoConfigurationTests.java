@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -58,9 +60,11 @@ class ProcessHubEndpointAutoConfigurationTests {
 			.doesNotHaveBean(HubCatalog.class));
 	}
 
-	@Test
-	void readsAndWritesWhenExposed() {
-		this.runner.withPropertyValues(EXPOSED).run((context) -> {
+	@ParameterizedTest
+	@ValueSource(strings = { "management.endpoint.processhub.access=unrestricted",
+			"management.endpoints.access.default=unrestricted" })
+	void readsAndWritesIfAccessIsUnrestricted(String access) {
+		this.runner.withPropertyValues(EXPOSED, access).run((context) -> {
 			assertThat(context).hasSingleBean(ProcessHubEndpoint.class)
 				.hasSingleBean(ProcessHubEndpointWebExtension.class);
 			assertThat(webOperations(context)).extracting(Operation::getType)
@@ -68,9 +72,20 @@ class ProcessHubEndpointAutoConfigurationTests {
 		});
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { EXPOSED, "management.endpoints.web.exposure.include=*" })
+	void onlyReadsByDefault(String exposure) {
+		this.runner.withPropertyValues(exposure)
+			.run((context) -> assertThat(webOperations(context)).extracting(Operation::getType)
+				.isNotEmpty()
+				.containsOnly(OperationType.READ));
+	}
+
 	@Test
-	void onlyReadsIfAccessIsReadOnly() {
-		this.runner.withPropertyValues(EXPOSED, "management.endpoint.processhub.access=read-only")
+	void onlyReadsIfItsOwnAccessIsReadOnlyAndThatOfAllEndpointsIsNot() {
+		this.runner
+			.withPropertyValues(EXPOSED, "management.endpoint.processhub.access=read-only",
+					"management.endpoints.access.default=unrestricted")
 			.run((context) -> assertThat(webOperations(context)).extracting(Operation::getType)
 				.isNotEmpty()
 				.containsOnly(OperationType.READ));

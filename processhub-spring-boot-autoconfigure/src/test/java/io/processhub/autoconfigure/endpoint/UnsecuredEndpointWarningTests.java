@@ -57,8 +57,7 @@ class UnsecuredEndpointWarningTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "management.endpoints.access.default=unrestricted", "server.address=127.0.0.1",
-			"management.server.port=9090" })
+	@ValueSource(strings = { "server.address=127.0.0.1", "management.server.port=9090" })
 	void warnsDespiteSettingsThatDoNotProtectTheEndpoint(String property, CapturedOutput output) {
 		run(new WebApplicationContextRunner(), property);
 		assertThat(output).contains(WARNING);
@@ -73,6 +72,12 @@ class UnsecuredEndpointWarningTests {
 					+ "management.endpoints.jmx.exposure.include=*" })
 	void doesNotWarnIfAccessIsRestrictedOrDeliberate(String properties, CapturedOutput output) {
 		run(new WebApplicationContextRunner(), properties.split(" "));
+		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@Test
+	void doesNotWarnWithTheDefaultAccess(CapturedOutput output) {
+		run(new WebApplicationContextRunner(), "management.endpoints.access.default=");
 		assertThat(output).doesNotContain(WARNING);
 	}
 
@@ -95,7 +100,8 @@ class UnsecuredEndpointWarningTests {
 					(context) -> context.getEnvironment().setConversionService(new ApplicationConversionService()))
 			.withConfiguration(AutoConfigurations.of(ProcessHubEndpointAutoConfiguration.class))
 			.withBean(ProcessHubs.class, () -> mock(ProcessHubs.class))
-			.withPropertyValues("management.endpoints.web.exposure.include=*")
+			.withPropertyValues("management.endpoints.web.exposure.include=*",
+					"management.endpoints.access.default=unrestricted")
 			.withPropertyValues(properties)
 			.run((context) -> assertThat(context.getStartupFailure()).isNull());
 	}

@@ -156,7 +156,7 @@ class ReservationTests {
 		verify(this.mailer, timeout(10_000)).confirm("reservation-1");
 		CompletableFuture<Void> call = this.hub.call("reservation-1", new ReservationProcess.Expire());
 
-		this.time.advanceWithoutWaiting(Duration.ofSeconds(6));
+		this.time.advanceWithoutWaiting(Duration.ofSeconds(31));
 
 		assertThatThrownBy(call::join).hasCauseInstanceOf(CallTimeoutException.class);
 		mailServer.complete(null);
