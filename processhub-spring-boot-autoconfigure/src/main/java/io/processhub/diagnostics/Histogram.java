@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 
+import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
@@ -91,11 +92,10 @@ public final class Histogram {
 		for (int remaining = reader.readCount(); remaining > 0; remaining--) {
 			int index = reader.readByte();
 			int count = reader.readInt();
-			// Ignore unknown indexes, because a later release may count more kinds of
-			// failures
-			if (index < SIZE) {
-				histogram.counts.set(index, Math.max(0, count));
+			if (index >= SIZE) {
+				throw new WireException("A histogram has no index " + index);
 			}
+			histogram.counts.set(index, Math.max(0, count));
 		}
 		return histogram;
 	}

@@ -58,11 +58,7 @@ public record HubReport(boolean quorum, int failedProcesses, List<Node> nodes, @
 	 * tasks.
 	 */
 	void forEachTask(BiConsumer<String, RunningAttempts> action) {
-		forEachReport((node, report) -> {
-			if (report.tasks() != null) {
-				report.tasks().forEach((task) -> action.accept(node, task));
-			}
-		});
+		forEachReport((node, report) -> report.tasks().forEach((task) -> action.accept(node, task)));
 	}
 
 	/**

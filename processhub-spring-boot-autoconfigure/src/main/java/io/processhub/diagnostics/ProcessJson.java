@@ -112,8 +112,8 @@ public final class ProcessJson {
 		MessageInfo info = message.info();
 		for (HubReport.Node node : nodes) {
 			// The number excludes an attempt that has timed out but is still running
-			Stream.ofNullable((node.report() != null) ? node.report().tasks() : null)
-				.flatMap(List::stream)
+			Stream.ofNullable(node.report())
+				.flatMap((report) -> report.tasks().stream())
 				.flatMap((task) -> task.oldest().stream())
 				.filter((attempt) -> attempt.message() == info.id() && attempt.number() > info.attempts())
 				.forEach((attempt) -> json

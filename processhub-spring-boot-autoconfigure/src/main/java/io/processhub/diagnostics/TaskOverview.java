@@ -89,9 +89,9 @@ public record TaskOverview(String selected, HubReport report, Map<String, String
 	private List<String> warnings() {
 		List<String> warnings = new ArrayList<>();
 		for (HubReport.Node node : this.report.nodes()) {
-			if (node.report() == null || node.report().tasks() == null) {
-				warnings.add("The running attempts of %s are missing, because the node %s.".formatted(node.name(),
-						(node.report() != null) ? "runs an older release" : "has not responded in time"));
+			if (node.report() == null) {
+				warnings.add("The running attempts of %s are missing, because the node has not responded in time."
+					.formatted(node.name()));
 			}
 		}
 		Backlog backlog = this.report.backlog();

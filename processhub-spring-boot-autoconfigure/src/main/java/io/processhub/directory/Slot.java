@@ -134,7 +134,7 @@ public final class Slot {
 		List<Outcome> outcomes = new ArrayList<>(change.operations().size());
 		for (SlotOperation operation : change.operations()) {
 			ProcessRecord current = this.records.get(operation.id());
-			boolean removed = change.refuseRemoved() && operation instanceof SlotOperation.Claim claim
+			boolean removed = operation instanceof SlotOperation.Claim claim
 					&& this.tombstones.contains(claim.id(), claim.token());
 			outcomes.add(removed ? refused(current) : apply(operation, current));
 		}
@@ -543,9 +543,7 @@ public final class Slot {
 		slot.incompleteUpToRevision = WireFields.readRevision(reader);
 		reader.readAll(ProcessRecord::readFrom).forEach(slot::put);
 		List<Long> tombstoneDigests = reader.readAll(WireReader::readLong);
-		if (reader.remaining() > 0) {
-			slot.checkpoints.readFrom(reader);
-		}
+		slot.checkpoints.readFrom(reader);
 		slot.tombstones.readFrom(tombstoneDigests, reader);
 		return slot;
 	}

@@ -5,7 +5,6 @@
 
 package io.processhub.directory;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,19 +49,14 @@ public sealed interface SlotCommand {
 	 * @param memberId the member id that the sender had when it loaded the directory, or
 	 * an empty string to skip the membership check
 	 * @param operations the operations
-	 * @param refuseRemoved whether a {@linkplain SlotOperation.Claim claim} fails if its
-	 * request has already created a process that has been removed. A member with protocol
-	 * version 9 ignores this flag, and its copy of the slot would then diverge. Set the
-	 * flag only if the hub has no such node
 	 */
-	record Change(long knownRevision, String memberId, List<SlotOperation> operations,
-			boolean refuseRemoved) implements SlotCommand {
+	record Change(long knownRevision, String memberId, List<SlotOperation> operations) implements SlotCommand {
 
 		/**
 		 * Create a change that skips the membership check.
 		 */
 		public Change(long knownRevision, List<SlotOperation> operations) {
-			this(knownRevision, "", operations, false);
+			this(knownRevision, "", operations);
 		}
 
 		@Override
@@ -75,9 +69,6 @@ public sealed interface SlotCommand {
 			WireWriter writer = new WireWriter(32 + 64 * this.operations.size()).writeByte(0)
 				.writeLong(this.knownRevision);
 			writer.writeString(this.memberId).writeAll(this.operations, (to, operation) -> operation.writeTo(to));
-			if (this.refuseRemoved) {
-				writer.writeBoolean(true);
-			}
 			return writer.toByteArray();
 		}
 
@@ -119,13 +110,7 @@ public sealed interface SlotCommand {
 			writer.writeString(this.memberId).writeAll(this.records, (to, record) -> record.writeTo(to));
 			writer.writeAll(this.removed.entrySet(),
 					(to, removal) -> to.writeString(removal.getKey()).writeLong(removal.getValue()));
-			// This flag is read only by nodes of the older release c2f0cb6. Without it,
-			// they would handle the rejoin by issuing epochs that the other side of the
-			// network partition may issue as well
-			writer.writeBoolean(true);
-			if (!this.authoritative.isEmpty()) {
-				writer.writeAll(this.authoritative, WireWriter::writeString);
-			}
+			writer.writeAll(this.authoritative, WireWriter::writeString);
 			return writer.toByteArray();
 		}
 
@@ -165,7 +150,7 @@ public sealed interface SlotCommand {
 
 		@Override
 		public byte[] toBytes() {
-			return new WireWriter(32 * this.ids.size()).writeByte(3)
+			return new WireWriter(32 * this.ids.size()).writeByte(7)
 				.writeAll(this.ids, WireWriter::writeString)
 				.toByteArray();
 		}
@@ -174,8 +159,7 @@ public sealed interface SlotCommand {
 
 	/**
 	 * Query the records of the given processes, together with the latest checkpoints of
-	 * those that are about to start. A node of the previous release treats this as a
-	 * {@link Read}.
+	 * those that are about to start.
 	 *
 	 * @param ids the process ids
 	 * @param starting the ids of the processes that are about to start. Their records are
@@ -212,8 +196,7 @@ public sealed interface SlotCommand {
 
 	/**
 	 * Query which incarnations of a process were removed. The reply has one outcome for
-	 * each incarnation, which is successful if it was removed. Requires version 5 of the
-	 * protocol.
+	 * each incarnation, which is successful if it was removed.
 	 *
 	 * @param id the process id
 	 * @param incarnations the incarnations
@@ -235,31 +218,18 @@ public sealed interface SlotCommand {
 		int kind = reader.readByte();
 		return switch (kind) {
 			case 0 -> new Change(WireFields.readRevision(reader), reader.readString(),
-					reader.readAll(SlotOperation::readFrom), reader.remaining() > 0 && reader.readBoolean());
+					reader.readAll(SlotOperation::readFrom));
 			case 1 -> new Digest();
 			case 2 -> new ReadAll();
-			case 3 -> readRecordQuery(reader);
+			case 3 ->
+				new ReadWithCheckpoints(reader.readAll(WireReader::readString), reader.readAll(WireReader::readString));
 			case 4 -> new ReadOrphans(Set.copyOf(reader.readAll(WireReader::readString)));
 			case 5 -> new Rejoin(WireFields.readRevision(reader), reader.readString(),
-					reader.readAll(ProcessRecord::readFrom), readRemoved(reader), readAuthoritative(reader));
+					reader.readAll(ProcessRecord::readFrom), readRemoved(reader), reader.readAll(WireFields::readId));
 			case 6 -> new ReadRemoved(WireFields.readProcess(reader), reader.readAll(WireReader::readLong));
+			case 7 -> new Read(reader.readAll(WireReader::readString));
 			default -> throw new WireException("Unknown slot command " + kind);
 		};
-	}
-
-	private static SlotCommand readRecordQuery(WireReader reader) {
-		List<String> ids = new ArrayList<>(reader.readAll(WireReader::readString));
-		return (reader.remaining() > 0) ? new ReadWithCheckpoints(ids, reader.readAll(WireReader::readString))
-				: new Read(ids);
-	}
-
-	private static List<String> readAuthoritative(WireReader reader) {
-		if (reader.remaining() <= 1) {
-			return List.of();
-		}
-		// Skip the flag for older releases
-		reader.readBoolean();
-		return reader.readAll(WireFields::readId);
 	}
 
 	private static Map<String, Long> readRemoved(WireReader reader) {

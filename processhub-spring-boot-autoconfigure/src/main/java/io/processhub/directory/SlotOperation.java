@@ -33,8 +33,7 @@ public sealed interface SlotOperation {
 	 * Create the record of a new process. Succeeds if the id has no record, or if the
 	 * existing record belongs to a permanently failed process. Fails if the request was
 	 * {@linkplain MarkRemoved#superseded superseded} by a process that has been stopped,
-	 * or if the {@linkplain SlotCommand.Change#refuseRemoved() command} refuses requests
-	 * whose process has been removed.
+	 * or if the process that the request has created has been removed.
 	 *
 	 * @param spec the spec of the process
 	 * @param node the node that the process is assigned to
@@ -254,8 +253,7 @@ public sealed interface SlotOperation {
 		/**
 		 * Return the markers for a start request that has found the process of another
 		 * request. Once that process has been stopped, the slot accepts no process of the
-		 * marked request. The markers are ordinary tombstones for unused incarnations,
-		 * because a member with protocol version 9 may own the slot.
+		 * marked request. The markers are ordinary tombstones for unused incarnations.
 		 * @param token the token of the start request
 		 * @param found the record of the process that the request has found
 		 */
@@ -287,9 +285,7 @@ public sealed interface SlotOperation {
 
 		/**
 		 * The number that makes the state the handover state of the record, which is
-		 * discarded once the next instance runs. This is not an operation of its own,
-		 * because a node with protocol version 9 may own the slot. Such a node stores an
-		 * ordinary checkpoint, unless the instance already has one.
+		 * discarded once the next instance runs.
 		 */
 		public static final long HANDOVER = Long.MIN_VALUE;
 

@@ -86,7 +86,7 @@ final class SlotTombstones {
 			// A stop applies only to the markers before it. Stops of one id use different
 			// tombstones, because a merge moves a shared one to its earliest position
 			Tombstone stop = stopsOf(stopped.process()).get(Math.floorMod(stopped.incarnation(), STOPS_PER_ID));
-			this.removed.removeIf(stop::matches);
+			this.removed.remove(stop);
 			add(stop);
 		}
 	}
@@ -113,9 +113,7 @@ final class SlotTombstones {
 		}
 		Tombstone marker = Tombstone.of(id, token ^ SUPERSEDED);
 		List<Tombstone> stops = stopsOf(id);
-		return this.removed.stream()
-			.dropWhile((each) -> !marker.matches(each))
-			.anyMatch((each) -> stops.stream().anyMatch((stop) -> stop.matches(each)));
+		return this.removed.stream().dropWhile((each) -> !marker.equals(each)).anyMatch(stops::contains);
 	}
 
 	private static List<Tombstone> stopsOf(String id) {
@@ -139,9 +137,7 @@ final class SlotTombstones {
 	}
 
 	boolean contains(String id, long incarnation) {
-		Tombstone tombstone = Tombstone.of(id, incarnation);
-		return this.removed.contains(tombstone)
-				|| this.removed.contains(new Tombstone(tombstone.digest(), Tombstone.ANY_ID));
+		return this.removed.contains(Tombstone.of(id, incarnation));
 	}
 
 	/**
@@ -185,14 +181,13 @@ final class SlotTombstones {
 
 	/**
 	 * Add the tombstones with the given digests. Their checksums are at the end of the
-	 * serialized slot, unless a node with protocol version 9 has written the slot.
+	 * serialized slot.
 	 */
 	void readFrom(List<Long> digests, WireReader reader) {
-		boolean hasChecksums = reader.remaining() > 0;
-		if (hasChecksums && reader.readCount() != digests.size()) {
+		if (reader.readCount() != digests.size()) {
 			throw new WireException("Expected the checksums of " + digests.size() + " tombstones");
 		}
-		digests.forEach((digest) -> add(new Tombstone(digest, hasChecksums ? reader.readInt() : Tombstone.ANY_ID)));
+		digests.forEach((digest) -> add(new Tombstone(digest, reader.readInt())));
 	}
 
 	/**
@@ -204,16 +199,10 @@ final class SlotTombstones {
 	 */
 	private record Tombstone(long digest, int checksum) {
 
-		static final int ANY_ID = 0;
-
 		static Tombstone of(String id, long incarnation) {
 			CRC32 checksum = new CRC32();
 			checksum.update(id.getBytes(StandardCharsets.UTF_8));
 			return new Tombstone(Slots.digest(id, incarnation), (int) checksum.getValue());
-		}
-
-		boolean matches(Tombstone stored) {
-			return this.digest == stored.digest && (this.checksum == stored.checksum || stored.checksum == ANY_ID);
 		}
 
 	}

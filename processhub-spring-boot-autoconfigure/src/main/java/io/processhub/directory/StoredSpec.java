@@ -29,8 +29,7 @@ import io.processhub.wire.WireWriter;
  * @param tag the tag, or {@code null} if there is none
  * @param metadata the metadata
  * @param places the placement constraints, {@link #nodes()} and {@link #labels()}. They
- * share one list so that nodes of an older release, which do not know labels, still pass
- * them on
+ * share one list, which is part of the persistence format
  */
 public record StoredSpec(String id, String type, byte @Nullable [] argument, RestartPolicy restart,
 		long shutdownTimeout, @Nullable String tag, Map<String, String> metadata, List<String> places) {

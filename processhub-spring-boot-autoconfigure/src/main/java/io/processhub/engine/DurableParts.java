@@ -5,8 +5,6 @@
 
 package io.processhub.engine;
 
-import java.util.function.BooleanSupplier;
-
 import io.processhub.engine.backlog.DeadLetterService;
 import io.processhub.engine.backlog.MessageBacklog;
 import io.processhub.engine.backlog.MessageGroups;
@@ -35,7 +33,6 @@ import io.processhub.engine.messages.RequestSender;
 import io.processhub.engine.messages.ResultAnnouncer;
 import io.processhub.engine.messages.ResultWaiters;
 import io.processhub.engine.messages.WorkflowMessages;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.routing.ProcessCreator;
 import io.processhub.engine.rows.StoreRequests;
 import io.processhub.engine.rows.UnfinishedStops;
@@ -58,9 +55,8 @@ final class DurableParts {
 		HubContext context = hub.context;
 		HubEnginePorts ports = hub.ports;
 		MessageDeletions deletions = new MessageDeletions(context, table, hub.nodes, hub.requests);
-		BooleanSupplier olderNodes = () -> hub.nodes.cluster().protocol() < Protocol.REQUEST_OUTCOMES;
-		Journals journals = new Journals(context, hub.calls.journaled(), store.store().journal(), table, olderNodes);
-		WorkflowMessages messages = new WorkflowMessages(context, table, deletions, journals, olderNodes,
+		Journals journals = new Journals(context, hub.calls.journaled(), store.store().journal(), table);
+		WorkflowMessages messages = new WorkflowMessages(context, table, deletions, journals,
 				() -> hub.messages().notifier());
 		MessageWriter writer = new MessageWriter(context, table);
 		MessageResults results = new MessageResults(context, messages, writer, ports.monitor());

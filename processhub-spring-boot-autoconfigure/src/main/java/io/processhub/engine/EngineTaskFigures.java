@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 
 import io.processhub.diagnostics.RunningAttempts;
 import io.processhub.diagnostics.TaskBacklog;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.view.Cluster;
 import io.processhub.observation.HubFigures;
 import io.processhub.supervisor.definition.TaskType;
@@ -70,8 +69,7 @@ record EngineTaskFigures(HubParts hub, DurableMessages durable, TaskType task) i
 			.nodes()
 			.stream()
 			.takeWhile((node) -> !cluster.isHere(node))
-			.noneMatch((node) -> cluster.knows(node, this.task.typeName())
-					&& this.hub.nodes.protocolOf(node.id()) >= Protocol.TASK_GRANTS);
+			.noneMatch((node) -> cluster.knows(node, this.task.typeName()));
 	}
 
 }

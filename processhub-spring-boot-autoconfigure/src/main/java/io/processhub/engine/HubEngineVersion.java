@@ -5,14 +5,14 @@
 
 package io.processhub.engine;
 
-import io.processhub.engine.protocol.Protocol;
+import io.processhub.cluster.ProtocolVersion;
 
 /**
  * Exposes the version of the protocol between nodes to code outside the engine.
  */
 public final class HubEngineVersion {
 
-	public static final int PROTOCOL = Protocol.NEWEST;
+	public static final int PROTOCOL = ProtocolVersion.CURRENT;
 
 	private HubEngineVersion() {
 	}

@@ -68,7 +68,6 @@ import io.processhub.engine.lifecycle.StaticProcessCheck;
 import io.processhub.engine.lifecycle.Stopper;
 import io.processhub.engine.lifecycle.SuccessorActivator;
 import io.processhub.engine.messages.MessageTable;
-import io.processhub.engine.messages.OrphanedRequests;
 import io.processhub.engine.move.IncomingProcesses;
 import io.processhub.engine.move.MoveBatches;
 import io.processhub.engine.move.MovePlanner;
@@ -159,7 +158,6 @@ import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.definition.DeclaredClasses;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.StateWriter;
-import io.processhub.value.PeerVersions;
 
 /**
  * Creates and wires the components of a hub on this node, lowest layer first. Each
@@ -344,7 +342,7 @@ final class HubParts {
 		// Read the member id before any component does, so that the recovery detects a
 		// merge that begins while the components are being created
 		String initialMember = ports.membership().local();
-		Map<String, ProcessType> types = typesForHub(declaredTypes);
+		Map<String, ProcessType> types = Collections.unmodifiableMap(new LinkedHashMap<>(declaredTypes));
 		this.settings = settings;
 		this.strategies = strategies;
 		this.ports = ports;
@@ -563,16 +561,7 @@ final class HubParts {
 						readiness, specs, observer)
 				: null;
 		this.expiry = new ProcessExpiry(this.context, this.nodes, readiness, requests,
-				(this.durable != null) ? this.durable.table()::mayHaveMessages : (id) -> false,
-				(this.durable != null)
-						? new OrphanedRequests(this.context.hubId(), this.durable.workflows())::isOrphaned
-						: (request) -> false);
-	}
-
-	private static Map<String, ProcessType> typesForHub(Map<String, ProcessType> declared) {
-		Map<String, ProcessType> types = new LinkedHashMap<>(declared);
-		types.replaceAll((name, type) -> type.forHub(PeerVersions.CURRENT));
-		return Collections.unmodifiableMap(types);
+				(this.durable != null) ? this.durable.table()::mayHaveMessages : (id) -> false);
 	}
 
 	DurableMessages messages() {

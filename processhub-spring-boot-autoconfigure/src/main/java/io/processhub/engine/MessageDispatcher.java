@@ -25,7 +25,6 @@ import io.processhub.engine.lifecycle.StartOutcome;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.tasks.TaskDispatcher;
 import io.processhub.engine.view.Announcement;
 import io.processhub.logging.ErrorText;
@@ -70,11 +69,6 @@ final class MessageDispatcher implements MessageReceiver {
 	@Override
 	public void receive(String member, Lane lane, byte[] message, @Nullable Runnable replying) {
 		try {
-			Announcement foreign = (lane == Lane.CONTROL) ? Announcement.readForeign(message) : null;
-			if (foreign != null) {
-				this.hub.nodes.learn(member, foreign);
-				return;
-			}
 			Frame frame = Frame.read(message);
 			if (lane == Lane.CONTROL) {
 				this.hub.nodes.heard(member);
@@ -158,7 +152,7 @@ final class MessageDispatcher implements MessageReceiver {
 			case ANNOUNCE -> {
 				this.hub.nodes.learn(member, Announcement.readFrom(frame.body()));
 				if (!this.hub.nodes.isWithdrawn()) {
-					Announcement self = this.hub.nodes.announcementFor(member);
+					Announcement self = this.hub.nodes.self();
 					reply(member, frame, CompletableFuture.completedStage(self::writeTo));
 				}
 			}
@@ -286,11 +280,7 @@ final class MessageDispatcher implements MessageReceiver {
 	}
 
 	private Consumer<PartialReply> partialReplies(String member, Frame frame) {
-		return (partial) -> {
-			if (this.hub.nodes.cluster().protocol() >= Protocol.PARTIAL_REPLIES) {
-				this.hub.requests.replyPartially(member, frame.correlation(), partial::writeTo);
-			}
-		};
+		return (partial) -> this.hub.requests.replyPartially(member, frame.correlation(), partial::writeTo);
 	}
 
 	private void reply(String member, Frame frame, CompletionStage<Consumer<WireWriter>> body) {

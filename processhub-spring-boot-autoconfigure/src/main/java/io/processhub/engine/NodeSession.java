@@ -156,7 +156,7 @@ final class NodeSession {
 			scheduleHeartbeat(this.hub.ports.membership().heartbeatInterval());
 		}
 		return this.hub.nodes.announce()
-			.thenRun(this.hub.nodes::requireSupportedReleases)
+			.thenRun(this.hub.nodes::requireSameProtocol)
 			.thenCompose((announced) -> readStoreClock())
 			.thenCompose((read) -> withMemberList(MemberListUpdater::start))
 			.thenCompose((decided) -> this.startup.require("the directory of its processes to load from the cluster",
@@ -169,7 +169,7 @@ final class NodeSession {
 					this.hub.registryCatchUp.run()))
 			.thenCompose((repaired) -> this.hub.replicated.catchUp(from + SAFETY_TIMEOUT.toNanos()))
 			// Check again, because the first announcement may have timed out
-			.thenRun(this.hub.nodes::requireSupportedReleases)
+			.thenRun(this.hub.nodes::requireSameProtocol)
 			.thenCompose((caughtUp) -> {
 				this.hub.supervisor.startPauseDetection();
 				this.hub.reconciler.start();

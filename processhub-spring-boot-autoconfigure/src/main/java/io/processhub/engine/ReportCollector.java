@@ -135,11 +135,10 @@ final class ReportCollector implements HubDiagnostics {
 	}
 
 	/**
-	 * Create the load report that another node has requested. Release {@code 841127b0}
-	 * sends no body, and ignores the body that it receives.
+	 * Create the load report that another node has requested.
 	 */
 	NodeReport onRequest(WireReader body) {
-		return local((body.remaining() > 0) ? body.readOptionalString() : null);
+		return local(body.readOptionalString());
 	}
 
 	private NodeReport local(@Nullable String task) {

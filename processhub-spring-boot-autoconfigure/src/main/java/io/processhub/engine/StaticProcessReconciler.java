@@ -23,7 +23,6 @@ import io.processhub.ProcessState;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.FailureCode;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.view.Cluster;
 
 /**
@@ -57,8 +56,7 @@ final class StaticProcessReconciler {
 		Cluster cluster = this.hub.nodes.cluster();
 		Map<String, HubNode> oldest = this.hub.nodes.staticProcesses();
 		this.declared.addAll(oldest.keySet());
-		if (!cluster.complete() || !cluster.quorum() || cluster.undecided()
-				|| cluster.protocol() < Protocol.STATIC_PROCESSES) {
+		if (!cluster.complete() || !cluster.quorum() || cluster.undecided()) {
 			return;
 		}
 		reportRemoved(oldest.keySet(), cluster);

@@ -13,7 +13,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,13 +46,11 @@ public record Reminders(Map<String, Reminder> byName) {
 	}
 
 	/**
-	 * Return whether every reminder stands for a listed request that meets a condition.
-	 * The result and the requests that wait for it are ignored.
+	 * Return whether there are no reminders other than those that stand for the result
+	 * and for the requests that wait for it.
 	 */
-	public boolean hasOnlyRequests(Predicate<OpenRequest> condition) {
-		List<OpenRequest> listed = OpenRequest.listed(this);
-		long ignored = this.byName.keySet().stream().filter(ProcessResult::isReminderName).count();
-		return listed.size() + ignored == this.byName.size() && listed.stream().allMatch(condition);
+	public boolean hasOnlyResult() {
+		return this.byName.keySet().stream().allMatch(ProcessResult::isReminderName);
 	}
 
 	boolean hasNumberedRequests() {

@@ -17,23 +17,21 @@ import io.processhub.wire.WireException;
 
 /**
  * A message that asks a process to merge the state of another of its instances after a
- * network partition. It only has fields that every codec can serialize.
+ * network partition. The message can be retried, because the process recognizes a
+ * repetition. It only has fields that every codec can serialize.
  *
+ * @param id the id of the merge, which is negative
  * @param state the serialized state
  */
-public record StateOffer(byte[] state) {
+public record StateOffer(long id, byte[] state) {
 
 	OtherState decode(ProcessType type, PayloadCodec codec) {
-		return decode(type, codec, null);
-	}
-
-	private OtherState decode(ProcessType type, PayloadCodec codec, @Nullable Long id) {
 		EncodedState encoded = SnapshotFormat.read(this.state).state();
 		Object value = (encoded != null) ? type.serializer(codec).decode(encoded) : null;
 		if (value == null) {
 			throw new WireException("State offer contains no state");
 		}
-		return new OtherState(value, id);
+		return new OtherState(value, this.id);
 	}
 
 	/**
@@ -45,7 +43,7 @@ public record StateOffer(byte[] state) {
 	public record Idempotent(long id, byte[] state) {
 
 		OtherState decode(ProcessType type, PayloadCodec codec) {
-			return new StateOffer(this.state).decode(type, codec, this.id);
+			return new StateOffer(this.id, this.state).decode(type, codec);
 		}
 
 	}

@@ -56,7 +56,7 @@ class DirectoryFuzzTests {
 		List<SlotCommand> commands = List.of(new SlotCommand.Change(12, OPERATIONS), new SlotCommand.Digest(),
 				new SlotCommand.ReadAll(), new SlotCommand.Read(List.of("p", "q")),
 				new SlotCommand.ReadWithCheckpoints(List.of("p", "q"), List.of("q")),
-				new SlotCommand.ReadOrphans(Set.of("n1", "n2")), new SlotCommand.Change(12, "m1", OPERATIONS, true),
+				new SlotCommand.ReadOrphans(Set.of("n1", "n2")), new SlotCommand.Change(12, "m1", OPERATIONS),
 				new SlotCommand.Rejoin(9, "m1", List.of(RECORD, STRIPPED), Map.of("p", 4L)));
 		new Fuzz("SlotCommand", commands.stream().map(SlotCommand::toBytes).toList()).decode(SlotCommand::fromBytes,
 				WireException.class);

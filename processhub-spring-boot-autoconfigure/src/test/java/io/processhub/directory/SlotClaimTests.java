@@ -28,48 +28,42 @@ class SlotClaimTests {
 
 	@BeforeEach
 	void start() {
-		assertThat(claim(TOKEN, true).done()).isTrue();
+		assertThat(claim(TOKEN).done()).isTrue();
 	}
 
 	@Test
 	void claimOfARemovedProcessIsRefusedAndChangesNothing() {
 		this.slot.apply(new Remove("a", 0));
 		byte[] before = this.slot.toBytes();
-		assertThat(claim(TOKEN, true).done()).isFalse();
+		assertThat(claim(TOKEN).done()).isFalse();
 		assertThat(this.slot.toBytes()).isEqualTo(before);
 	}
 
 	@Test
 	void refusalReportsTheProcessOfALaterRequest() {
 		this.slot.apply(new Remove("a", 0));
-		assertThat(claim(2, true).done()).isTrue();
-		assertThat(claim(TOKEN, true).present()).extracting(ProcessRecord::incarnation).isEqualTo(2L);
+		assertThat(claim(2).done()).isTrue();
+		assertThat(claim(TOKEN).present()).extracting(ProcessRecord::incarnation).isEqualTo(2L);
 	}
 
 	@Test
 	void claimOfARemovedProcessDoesNotReplaceAFailedSuccessor() {
 		this.slot.apply(new Remove("a", 0));
-		claim(2, true);
+		claim(2);
 		this.slot.fail("a");
-		assertThat(claim(TOKEN, true).done()).isFalse();
+		assertThat(claim(TOKEN).done()).isFalse();
 		assertThat(this.slot.get("a").incarnation()).isEqualTo(2);
 	}
 
 	@Test
 	void claimOfAnAbandonedProcessSucceeds() {
 		this.slot.apply(new Abandon("a", this.slot.get("a").epoch()));
-		assertThat(claim(TOKEN, true).done()).isTrue();
+		assertThat(claim(TOKEN).done()).isTrue();
 	}
 
-	@Test
-	void claimWithoutTheFlagSucceedsAsOnAnOlderBackup() {
-		this.slot.apply(new Remove("a", 0));
-		assertThat(claim(TOKEN, false).done()).isTrue();
-	}
-
-	private Outcome claim(long token, boolean refuseRemoved) {
+	private Outcome claim(long token) {
 		SlotCommand command = new SlotCommand.Change(0, "",
-				List.of(new Claim(SlotFixture.spec("a", "type"), "n1", token)), refuseRemoved);
+				List.of(new Claim(SlotFixture.spec("a", "type"), "n1", token)));
 		return this.slot.execute(SlotCommand.fromBytes(command.toBytes())).outcomes().getFirst();
 	}
 

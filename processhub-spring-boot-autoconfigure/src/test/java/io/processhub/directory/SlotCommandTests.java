@@ -48,8 +48,8 @@ class SlotCommandTests {
 	static Stream<SlotCommand> commands() {
 		return Stream.of(REJOIN, new SlotCommand.ReadRemoved("a", List.of(-1L, 2L)), new SlotCommand.Change(9, "m1",
 				List.of(new RemoveIncarnation("a", -1), new Checkpoint("a", 2, Checkpoint.HANDOVER, new byte[] { 3 }),
-						new Replace(SlotFixture.spec("a", "type"), 4, "n1", 5, new byte[] { 6 })),
-				false), new SlotCommand.Change(9, "m1", List.of(new RemoveIncarnation("a", -1)), true));
+						new Replace(SlotFixture.spec("a", "type"), 4, "n1", 5, new byte[] { 6 }))),
+				new SlotCommand.Change(9, "m1", List.of(new RemoveIncarnation("a", -1))));
 	}
 
 }

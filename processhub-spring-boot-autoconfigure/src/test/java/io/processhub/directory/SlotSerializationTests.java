@@ -39,13 +39,6 @@ class SlotSerializationTests {
 	}
 
 	@Test
-	void readWithCheckpointsBeginsLikeTheReadOfThePreviousRelease() {
-		List<String> ids = List.of("a", "b");
-		assertThat(new SlotCommand.ReadWithCheckpoints(ids, List.of("b")).toBytes())
-			.startsWith(new SlotCommand.Read(ids).toBytes());
-	}
-
-	@Test
 	void changesComeBack() {
 		for (int i = 0; i < 500; i++) {
 			SlotCommand change = SlotOperations.change(this.random, revision());

@@ -791,7 +791,7 @@ class SlotTests {
 
 	@Test
 	void changeIsForThoseWhoKnowTheDirectory() {
-		SlotCommand.Change change = new SlotCommand.Change(3, "m1", List.of(claim("a", "n1", 1)), true);
+		SlotCommand.Change change = new SlotCommand.Change(3, "m1", List.of(claim("a", "n1", 1)));
 		assertThat(change.isFromCurrentMember("m1"::equals)).isTrue();
 		assertThat(change.isFromCurrentMember("m2"::equals)).isFalse();
 		assertThat(SlotCommand.fromBytes(change.toBytes())).isEqualTo(change);

@@ -17,7 +17,6 @@ import reactor.core.publisher.Mono;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.TaskType;
@@ -46,10 +45,6 @@ abstract class AbstractTaskQueueTests {
 	Predicate<String> endsAtOnce = (task) -> false;
 
 	Member join(String name) {
-		return join(name, Protocol.NEWEST);
-	}
-
-	Member join(String name, int protocol) {
 		AtomicReference<Member> self = new AtomicReference<>();
 		this.cluster.messages = new MessagePolicy(new JacksonStoreCodec(), 5, SECOND, 1, SECOND, SECOND);
 		this.cluster.types = (member) -> List.of(TYPE);
@@ -59,7 +54,6 @@ abstract class AbstractTaskQueueTests {
 			.queueType(SHUTDOWN_TIMEOUT);
 		Member member = this.cluster.begin(name);
 		self.set(member);
-		member.protocol = protocol;
 		this.cluster.await(member.engine.start());
 		advance(1);
 		return member;

@@ -98,10 +98,10 @@ class DisagreementTests {
 	void otherVersionIsSaidOnceOnEachNode(CapturedOutput output) {
 		Member third = join("m3", true);
 		this.cluster.advance(Duration.ofMinutes(5));
-		assertThat(output.getOut().lines().filter((line) -> line.contains("another version"))).hasSize(4)
+		assertThat(output.getOut().lines().filter((line) -> line.contains("protocol differs"))).hasSize(4)
 			.filteredOn((line) -> line.contains(third.hub.localNode().toString()))
 			.hasSize(2)
-			.allSatisfy((line) -> assertThat(line).contains("WARN", "address of m3", "than this node (version 1)"));
+			.allSatisfy((line) -> assertThat(line).contains("WARN", "address of m3", "Stop all nodes"));
 		assertThat(this.first.hub.nodes()).hasSize(2);
 	}
 
@@ -128,7 +128,7 @@ class DisagreementTests {
 			assertThat(answer).isCompletedExceptionally();
 			assertThatExceptionOfType(CompletionException.class).isThrownBy(answer::join)
 				.withCauseInstanceOf(ProcessUnavailableException.class)
-				.withMessageContaining("another version of the message protocol")
+				.withMessageContaining("protocol differs")
 				.withMessageContaining(there.hub.localNode().toString());
 			assertThat(output).contains("Message to process '%s' of hub 'test' was dropped".formatted(id));
 		}

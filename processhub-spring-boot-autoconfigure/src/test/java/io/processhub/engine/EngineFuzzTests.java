@@ -27,8 +27,6 @@ import io.processhub.engine.placement.LoadMessages;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
-import io.processhub.engine.view.Announcement;
 import io.processhub.engine.view.NodeRecord;
 import io.processhub.engine.view.NodeTraits;
 import io.processhub.engine.view.SharedSettings;
@@ -82,17 +80,10 @@ class EngineFuzzTests {
 	@Test
 	void nodeRecords() {
 		NodeRecord node = new NodeRecord(new HubNode("0123456789abcdef", "node-1"), NodeRecord.Status.UP, 3,
-				Set.of("twin", "counter"), new SharedSettings(Map.of("distribution", "ring", "directory", "1")),
-				Protocol.NEWEST, true, new NodeTraits("north", Map.of("gpu", "true")));
+				Set.of("twin", "counter"), new SharedSettings(Map.of("distribution", "ring", "directory", "1")), true,
+				new NodeTraits("north", Map.of("gpu", "true")));
 		new Fuzz("NodeRecord", List.of(body(node::writeTo)))
 			.decode((input) -> NodeRecord.readFrom(new WireReader(input)), WireException.class);
-		new Fuzz("Foreign",
-				List.of(Frame.begin(MessageKind.ANNOUNCE, 9, 0)
-					.writeString("id")
-					.writeString("name")
-					.writeByte(1)
-					.toByteArray()))
-			.decode(Announcement::readForeign, WireException.class);
 	}
 
 	@Test

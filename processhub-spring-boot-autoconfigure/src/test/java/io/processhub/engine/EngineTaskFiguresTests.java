@@ -10,7 +10,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.SendOptions;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.observation.HubFigures.TaskFigures;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,8 +31,7 @@ class EngineTaskFiguresTests extends AbstractTaskQueueTests {
 	}
 
 	@Test
-	void oldestNodeOfThisReleaseCountsTheBacklog() {
-		join("old", Protocol.OLDEST);
+	void oldestNodeCountsTheBacklog() {
 		Member first = join("first");
 		Member second = join("second");
 		submit(second, "a", 8);

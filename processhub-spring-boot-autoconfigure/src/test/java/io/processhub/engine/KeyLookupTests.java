@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.annotation.Durability;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.WorkflowMessageStore;
 import io.processhub.store.jackson.JacksonStoreCodec;
@@ -73,16 +72,6 @@ class KeyLookupTests {
 	void storeWithoutRepliesIsRefused() {
 		willReturn(false).given(this.store).supportsCallReplies();
 		assertThatException().isThrownBy(() -> add("a")).withMessageContaining("must implement supportsCallReplies()");
-	}
-
-	@Test
-	void keyIsRefusedWhileAnOlderNodeIsPresent() {
-		Member older = this.cluster.begin("m2");
-		older.protocol = Protocol.OLDEST;
-		this.cluster.await(older.engine.start());
-		assertThatException().isThrownBy(() -> add("a")).withMessageContaining("when all nodes have been upgraded");
-		this.cluster.leave(older);
-		assertThat(add("a")).isEqualTo(1L);
 	}
 
 	private Object add(String id) {

@@ -189,19 +189,6 @@ class LabelsTests {
 	}
 
 	@Test
-	void processThatAnEarlierReleaseHasPutOnTheWrongNodeDoesNotStickThere() {
-		ask(Asker.SPEC);
-		this.cluster.distribution = () -> new Sticky(64);
-		Member plain = this.cluster.join("m1");
-		Member labelled = this.cluster.join("gpu1");
-		this.cluster.<Object>await(plain.hub.call(spec("p"), "add"));
-		this.cluster.await(labelled.parts().hub().mover.move("p", plain.hub.localNode()).toCompletableFuture());
-		this.cluster.advance(Duration.ofSeconds(60));
-		assertThat(plain.parts().supervisor().ids()).isEmpty();
-		assertThat(this.cluster.<Object>await(plain.hub.call("p", "get"))).isEqualTo(1L);
-	}
-
-	@Test
 	void sleeperWithoutANodeDoesNotHoldUpTheRemindersOfOthers() {
 		this.cluster.durability = Durability.STORE;
 		this.cluster.onDemand = new OnDemand("room-*", Duration.ofSeconds(2));

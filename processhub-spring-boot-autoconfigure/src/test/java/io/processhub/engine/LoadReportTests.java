@@ -6,7 +6,6 @@
 package io.processhub.engine;
 
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -15,13 +14,10 @@ import com.jayway.jsonpath.JsonPath;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.ProcessUnavailableException;
-import io.processhub.diagnostics.NodeReport;
 import io.processhub.diagnostics.ReportJson;
 import io.processhub.engine.LoadedCluster.Hang;
 import io.processhub.engine.LoadedCluster.Work;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.wire.WireReader;
-import io.processhub.wire.WireWriter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -131,15 +127,6 @@ class LoadReportTests {
 		assertThat(JsonPath.<List<Map<String, Object>>>read(report(), "$.problems")).containsExactly(
 				Map.of("severity", "warning", "text", "Shared by 50 %."),
 				Map.of("severity", "warning", "node", "address of fourth", "text", "Only here."));
-	}
-
-	@Test
-	void reportOfAnOlderNodeHasNoWarnings() {
-		WireWriter writer = new WireWriter(64);
-		this.cluster.await(this.one.engine.diagnostics().report()).nodes().get(0).report().writeTo(writer);
-		byte[] report = writer.toByteArray();
-		byte[] withoutWarningCount = Arrays.copyOf(report, report.length - 1);
-		assertThat(NodeReport.readFrom(new WireReader(withoutWarningCount)).warnings()).isEmpty();
 	}
 
 	private Map<String, Object> report() {

@@ -15,18 +15,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.ProcessSpec;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.jackson.JacksonStoreCodec;
-import io.processhub.strategy.migration.HotSwap;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.HandlerMethod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a task queue that waits for a long task does not hold up other processes. A
- * queue waits while the hub has a node of an older release.
+ * Tests that a long task does not hold up the migration of processes.
  */
 class LongTaskMigrationTests {
 
@@ -54,24 +51,12 @@ class LongTaskMigrationTests {
 	void processesMoveToANewNodeWithoutWaitingForTasks() {
 		Member first = startFirstNode();
 		Member second = this.cluster.join("m2");
-		assertThat(second.parts().supervisor().ids()).isNotEmpty().isSubsetOf(this.ids);
+		assertThat(second.parts().supervisor().ids()).containsAnyElementsOf(this.ids);
 		assertStateIsKept(first);
 	}
 
 	@Test
-	void queueMovesWithoutWaitingForOtherQueues() {
-		Member first = startFirstNode();
-		Member second = this.cluster.join("m2");
-		first.engine.stop(Duration.ofSeconds(30));
-		this.cluster.advance(Duration.ofSeconds(3));
-		this.results.get("key0").complete(null);
-		this.cluster.advance(SECOND);
-		assertThat(second.parts().supervisor().ids()).filteredOn((id) -> TaskType.nameOf(id) != null)
-			.containsExactly(this.task.queueId("key0"));
-	}
-
-	@Test
-	void shutdownHandsOverStateWhileAnEarlierMoveWaitsForTasks() {
+	void shutdownHandsOverStateWithoutWaitingForTasks() {
 		Member first = startFirstNode();
 		Member second = this.cluster.join("m2");
 		stopAndKill(first);
@@ -95,42 +80,12 @@ class LongTaskMigrationTests {
 		assertThat(this.ids).allMatch((id) -> this.cluster.await(first.hub.call(id, 1L, Long.class)) > 0);
 	}
 
-	@Test
-	void rebalanceWaitsForTheQueuesOfAnEarlierRound() {
-		Member first = startFirstNode();
-		this.cluster.join("m2");
-		this.cluster.kill(this.cluster.join("m3"));
-		CompletableFuture<?> rebalanced = first.hub.rebalance();
-		this.cluster.advance(Duration.ofSeconds(5));
-		assertThat(rebalanced).isNotDone();
-		this.results.values().forEach((result) -> result.complete(null));
-		this.cluster.advance(Duration.ofSeconds(3));
-		assertThat(rebalanced).isCompleted();
-	}
-
-	@Test
-	void hotSwapInterruptsTasksAfterTheirShutdownTimeout() {
-		this.cluster.migration = new HotSwap(true, SECOND, false, Duration.ofSeconds(3), Duration.ofSeconds(10));
-		startFirstNode();
-		Member second = this.cluster.join("m2");
-		this.cluster.advance(SHUTDOWN_TIMEOUT.minusSeconds(5));
-		assertThat(this.results.values()).noneMatch(CompletableFuture::isDone);
-		this.cluster.advance(Duration.ofSeconds(10));
-		assertThat(this.results.values()).anyMatch(CompletableFuture::isCancelled);
-		assertThat(second.parts().supervisor().ids()).anyMatch((id) -> TaskType.nameOf(id) != null);
-	}
-
 	private Member startFirstNode() {
 		this.cluster.messages = new MessagePolicy(new JacksonStoreCodec(), 1, SECOND, 1, SECOND, SECOND);
 		this.cluster.typeChange = (type) -> type.name().equals(TestCluster.TYPE) ? type
 				: this.task.queueType(SHUTDOWN_TIMEOUT);
-		this.cluster.types = (member) -> member.equals("older") ? List.of()
-				: List.of(TestCluster.TYPE, this.task.typeName());
+		this.cluster.types = (member) -> List.of(TestCluster.TYPE, this.task.typeName());
 		Member first = this.cluster.join("m1");
-		Member older = this.cluster.begin("older");
-		older.protocol = Protocol.OLDEST;
-		this.cluster.await(older.engine.start());
-		this.cluster.await(older.hub.drain());
 		for (String id : this.ids) {
 			this.cluster.await(first.hub.start(ProcessSpec.of(id, TestCluster.TYPE))).orThrow();
 			this.cluster.await(first.hub.call(id, 1L));

@@ -5,9 +5,9 @@
 
 package io.processhub.engine;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +27,7 @@ import io.processhub.cluster.Lane;
 import io.processhub.cluster.LoadSource;
 import io.processhub.cluster.Membership;
 import io.processhub.cluster.Messaging;
+import io.processhub.cluster.ProtocolVersion;
 import io.processhub.cluster.Registration;
 import io.processhub.core.ProcessHubTemplate;
 import io.processhub.directory.SlotCommand;
@@ -35,7 +36,6 @@ import io.processhub.directory.Slots;
 import io.processhub.engine.TestCluster.Sent;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.wire.WireWriter;
 
@@ -55,22 +55,9 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	final ProcessHubTemplate hub;
 
 	/**
-	 * Whether it speaks another version of the messages than most.
+	 * Whether it has another protocol version than most.
 	 */
 	boolean otherVersion;
-
-	/**
-	 * Whether the others take it for a node of the first release, which does not say what
-	 * it speaks.
-	 */
-	boolean released;
-
-	/**
-	 * The protocol version that this member announces.
-	 */
-	int protocol = Protocol.NEWEST;
-
-	private final Set<Long> announced = new HashSet<>();
 
 	/**
 	 * Whether nothing comes from it any more.
@@ -157,10 +144,6 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	void take(String from, Lane lane, byte[] message) {
 		MessageReceiver present = this.receiver;
 		if (present != null) {
-			if ((this.released || this.protocol != Protocol.NEWEST)
-					&& Frame.read(message).kind() == MessageKind.ANNOUNCE) {
-				this.announced.add(Frame.read(message).correlation());
-			}
 			present.receive(from, lane, message, () -> {
 			});
 		}
@@ -220,7 +203,6 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	public void send(String member, Lane lane, int key, byte[] message) {
 		Sent sent = new Sent(this.name, member, lane, message);
 		this.cluster.sent.add(sent);
-		byte[] bytes = (this.released || this.protocol != Protocol.NEWEST) ? withOlderProtocol(message) : message;
 		if (this.dead || this.cluster.lost.contains(sent.kind()) || this.cluster.dropped.test(sent)) {
 			return;
 		}
@@ -228,32 +210,27 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 			Member target = this.cluster.members.get(member);
 			if (target != null && (!target.deaf || target.stillHeard.contains(this))
 					&& Collections.disjoint(this.cluster.unreachable, List.of(this, target))) {
-				target.take(this.name, lane, (target.otherVersion == this.otherVersion) ? bytes : foreign(bytes));
+				target.take(this.name, lane,
+						(target.otherVersion == this.otherVersion) ? message : withOtherVersion(message));
 			}
 		});
 	}
 
 	/**
-	 * Replace or remove the protocol version in an announcement, or in the reply to one.
+	 * Change the protocol version in an announcement, or in the reply to one.
 	 */
-	private byte[] withOlderProtocol(byte[] message) {
-		Frame frame = Frame.read(message);
-		boolean announcement = frame.kind() == MessageKind.ANNOUNCE
-				|| (frame.kind() == MessageKind.ANSWER && this.announced.contains(frame.correlation()));
-		if (announcement && !this.released) {
-			byte[] previous = message.clone();
-			previous[previous.length - 5] = new WireWriter(1).writeInt(this.protocol).toByteArray()[0];
-			return previous;
+	private static byte[] withOtherVersion(byte[] message) {
+		MessageKind kind = Frame.read(message).kind();
+		if (kind != MessageKind.ANNOUNCE && kind != MessageKind.ANSWER) {
+			return message;
 		}
-		// The protocol, whether it is drained, the zone, the labels, and the types
-		// without a store
-		return announcement ? Arrays.copyOf(message, message.length - 5) : message;
+		return new String(message, StandardCharsets.ISO_8859_1)
+			.replace(announced(ProtocolVersion.CURRENT), announced(ProtocolVersion.CURRENT + 1))
+			.getBytes(StandardCharsets.ISO_8859_1);
 	}
 
-	private static byte[] foreign(byte[] message) {
-		byte[] foreign = message.clone();
-		foreign[0] = Frame.VERSION + 1;
-		return foreign;
+	private static String announced(int version) {
+		return new String(new WireWriter(5).writeInt(-version).toByteArray(), StandardCharsets.ISO_8859_1);
 	}
 
 	@Override

@@ -33,11 +33,9 @@ import io.processhub.engine.TestCluster.Sent;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
-import io.processhub.engine.view.Announcement;
 import io.processhub.strategy.migration.ColdSwap;
 import io.processhub.strategy.migration.HotSwap;
 import io.processhub.testing.Fuzz;
-import io.processhub.wire.WireException;
 import io.processhub.wire.WireWriter;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -82,12 +80,9 @@ class MessageDispatcherFuzzTests {
 		int sent = this.cluster.sent.size();
 		for (int i = 0; i < Fuzz.INPUTS; i++) {
 			byte[] input = fuzz.next();
-			// No version but ours begins like this
+			// No message begins like this
 			if (input.length > 0) {
-				input[0] = (byte) (Frame.VERSION + 2 + fuzz.random().nextInt(200));
-			}
-			if (isReadable(input)) {
-				continue;
+				input[0] = (byte) (Frame.MARKER + 1 + fuzz.random().nextInt(200));
 			}
 			for (Lane lane : Lane.values()) {
 				this.first.take("m2", lane, input);
@@ -100,18 +95,6 @@ class MessageDispatcherFuzzTests {
 		assertThat(callAll("get")).containsOnly(1L);
 		assertThat(output.getOut().lines().filter((line) -> line.contains("does not understand"))).hasSizeBetween(1,
 				10);
-	}
-
-	/**
-	 * Return whether something is what a node of another version could announce.
-	 */
-	private static boolean isReadable(byte[] input) {
-		try {
-			return Announcement.readForeign(input) != null;
-		}
-		catch (WireException ex) {
-			return false;
-		}
 	}
 
 	/**

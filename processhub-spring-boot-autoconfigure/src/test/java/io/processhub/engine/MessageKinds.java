@@ -27,7 +27,7 @@ public final class MessageKinds {
 	 * @return the name of its kind
 	 */
 	public static String of(byte[] message) {
-		return (message[0] == Frame.VERSION) ? MessageKind.of(message[KIND]).name() : "packets";
+		return (message[0] == Frame.MARKER) ? MessageKind.of(message[KIND]).name() : "packets";
 	}
 
 	/**

@@ -30,7 +30,6 @@ import io.processhub.MessageHandlerException;
 import io.processhub.ProcessSpec;
 import io.processhub.StoredPage;
 import io.processhub.annotation.Durability;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.process.When;
 import io.processhub.strategy.RedundancySignal;
 import io.processhub.strategy.ReplicationModel;
@@ -351,16 +350,6 @@ class RemindersTests {
 		this.cluster.onDemand = new OnDemand("p*", null);
 		assertThat(this.cluster.await(this.cluster.join("m1").hub.repeatReminder("p1/gone"))).isFalse();
 		assertThat(this.cluster.made).isZero();
-	}
-
-	@Test
-	void listingIsRefusedWhileAnOlderNodeIsPresent() {
-		Member member = this.cluster.join("m1");
-		Member older = this.cluster.begin("m2");
-		older.protocol = Protocol.OLDEST;
-		this.cluster.await(older.engine.start());
-		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> failed(member))
-			.withMessageContaining("Upgrade all nodes");
 	}
 
 	@Test

@@ -30,6 +30,7 @@ import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.strategy.migration.HotSwap;
 import io.processhub.registry.RegistryChange;
+import io.processhub.wire.WireWriter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -190,6 +191,7 @@ class ReplayTests {
 			member.take("m2", Lane.CONTROL,
 					Frame.begin(MessageKind.CHANGES, 0, 64)
 						.writeAll(List.of(RegistryChange.of(record)), (to, change) -> change.writeTo(to))
+						.writeAll(List.<String>of(), WireWriter::writeString)
 						.toByteArray());
 		}
 		this.cluster.advance(Duration.ofSeconds(40));
@@ -224,6 +226,7 @@ class ReplayTests {
 			this.first.take("m2", Lane.CONTROL,
 					Frame.begin(MessageKind.CHANGES, 0, 64)
 						.writeAll(List.of(wrong), (to, change) -> change.writeTo(to))
+						.writeAll(List.<String>of(), WireWriter::writeString)
 						.toByteArray());
 			assertThat(this.first.parts().registry().get(wrong.id())).isEqualTo(wrong.record());
 			this.cluster.advance(Duration.ofSeconds(20));

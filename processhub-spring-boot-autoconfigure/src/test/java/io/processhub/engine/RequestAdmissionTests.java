@@ -13,7 +13,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.annotation.Durability;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.RequestOptions;
 import io.processhub.state.JsonStateSerializer;
@@ -31,8 +30,8 @@ import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.BDDMockito.willReturn;
 
 /**
- * Tests requests with options against a failing store, a store without support for them,
- * and an older node.
+ * Tests requests with options against a failing store, and a store without support for
+ * them.
  */
 class RequestAdmissionTests {
 
@@ -75,14 +74,6 @@ class RequestAdmissionTests {
 	void optionsAreRefusedIfTheStoreCannotCancel() {
 		willReturn(false).given(this.store).supportsRequestOptions();
 		assertThatThrownBy(this::request).hasMessageContaining("supportsRequestOptions()");
-	}
-
-	@Test
-	void optionsAreRefusedWhileAnOlderNodeIsPresent() {
-		Member older = this.cluster.begin("older");
-		older.protocol = Protocol.OLDEST;
-		this.cluster.await(older.engine.start());
-		assertThatThrownBy(this::request).hasMessageContaining("Upgrade ProcessHub on all nodes");
 	}
 
 	private void request() {

@@ -6,7 +6,6 @@
 package io.processhub.engine;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
@@ -16,10 +15,7 @@ import io.processhub.ProcessError.Reason;
 import io.processhub.ProcessSpec;
 import io.processhub.StartFuture;
 import io.processhub.StartOptions;
-import io.processhub.directory.SlotCommand;
-import io.processhub.directory.SlotOperation;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,24 +63,6 @@ class StartRetryTests {
 		this.cluster.await(start());
 		this.cluster.kill(this.host);
 		assertThat(this.cluster.await(start).ids()).containsExactly(this.id);
-	}
-
-	@Test
-	void claimsDoNotDependOnTombstonesWhileAnOlderNodeIsPresent() {
-		Member older = this.cluster.begin("older");
-		older.protocol = Protocol.OLDEST;
-		this.cluster.await(older.engine.start());
-		String local = this.cluster.startOn(this.caller);
-		this.cluster.await(this.caller.hub.stop(local));
-		List<SlotCommand.Change> claims = new ArrayList<>();
-		this.cluster.commands = (command) -> {
-			if (command instanceof SlotCommand.Change change
-					&& change.operations().getLast() instanceof SlotOperation.Claim) {
-				claims.add(change);
-			}
-		};
-		this.cluster.await(this.caller.hub.start(ProcessSpec.of(local, TestCluster.TYPE)));
-		assertThat(claims).extracting(SlotCommand.Change::refuseRemoved).containsExactly(false);
 	}
 
 	private StartFuture startWithLostReplyAndStop() {

@@ -29,7 +29,6 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.heal.StateMerger;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.process.ProcessContext;
 import io.processhub.state.CallDeduplicationTable;
 import io.processhub.state.PersistenceSettings;
@@ -204,7 +203,7 @@ class StateMergerTests {
 	@CsvSource({ "NONE, DELIVER", "NONE, REPLY", "CLUSTER, DELIVER", "CLUSTER, REPLY" })
 	void stateIsMergedOnceIfTheOfferOrItsReplyIsLost(Durability durability, MessageKind kind, CapturedOutput output) {
 		this.cluster.durability = durability;
-		Conflict conflict = healWhileLosing(kind, Protocol.NEWEST);
+		Conflict conflict = healWhileLosing(kind);
 		add(conflict.survivor(), conflict.id(), 2 * CallDeduplicationTable.CAPACITY);
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(count(conflict.survivor(), conflict.id()))
@@ -217,7 +216,7 @@ class StateMergerTests {
 	@EnumSource(names = { "NONE", "CLUSTER" })
 	void stateIsMergedOnceIfTheSurvivorMigratesAfterALostReply(Durability durability) {
 		this.cluster.durability = durability;
-		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		Conflict conflict = healWhileLosing(MessageKind.REPLY);
 		this.cluster.leave(conflict.survivor());
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(count(conflict.sender(), conflict.id())).isEqualTo(conflict.sum());
@@ -227,7 +226,7 @@ class StateMergerTests {
 	@EnumSource(names = { "NONE", "CLUSTER" })
 	void stateIsMergedOnceIfTheSurvivorRestartsAfterALostReply(Durability durability) {
 		this.cluster.durability = durability;
-		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		Conflict conflict = healWhileLosing(MessageKind.REPLY);
 		conflict.survivor().hub.send(conflict.id(), "crash");
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
@@ -235,7 +234,7 @@ class StateMergerTests {
 
 	@Test
 	void stateIsMergedAgainIfTheFirstMergeIsLostWithItsNode() {
-		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		Conflict conflict = healWhileLosing(MessageKind.REPLY);
 		this.cluster.kill(conflict.survivor());
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(count(conflict.sender(), conflict.id())).isEqualTo(3);
@@ -245,7 +244,7 @@ class StateMergerTests {
 	void stateIsMergedAgainIfTheFirstMergeCannotBeSaved() {
 		this.cluster.durability = Durability.CLUSTER;
 		AtomicInteger merges = afterMerges(1, "break");
-		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		Conflict conflict = healWhileLosing(MessageKind.REPLY);
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(merges).hasValue(2);
 		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
@@ -255,7 +254,7 @@ class StateMergerTests {
 	void mergeThatCanNeverBeSavedIsAttemptedThreeTimes() {
 		this.cluster.durability = Durability.CLUSTER;
 		AtomicInteger merges = afterMerges(Integer.MAX_VALUE, "break");
-		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		Conflict conflict = healWhileLosing(MessageKind.REPLY);
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(merges).hasValue(3);
 		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum() - 3);
@@ -268,7 +267,7 @@ class StateMergerTests {
 		this.cluster.typeChange = (type) -> type
 			.withPersistence(new PersistenceSettings(durability, 1, null, null, null, atomic));
 		AtomicInteger merges = afterMerges(1, "crash");
-		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		Conflict conflict = healWhileLosing(MessageKind.REPLY);
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(merges).hasValue(atomic ? 2 : 1);
 		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
@@ -295,7 +294,7 @@ class StateMergerTests {
 			}
 
 		};
-		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		Conflict conflict = healWhileLosing(MessageKind.REPLY);
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
 	}
@@ -305,7 +304,7 @@ class StateMergerTests {
 		this.cluster.typeChange = (type) -> type
 			.withPersistence(new PersistenceSettings(Durability.NONE, 1, null, null, null, true));
 		allowHanging();
-		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		Conflict conflict = healWhileLosing(MessageKind.REPLY);
 		conflict.survivor().hub.send(conflict.id(), "hang");
 		this.cluster.run();
 		conflict.survivor().engine.stop(Duration.ofMinutes(1));
@@ -319,7 +318,7 @@ class StateMergerTests {
 		this.cluster.partitionTolerance = new StaticQuorum(2, false);
 		this.cluster.distribution = () -> new Sticky(64);
 		this.cluster.join("m0");
-		Conflict conflict = healWhileLosing(MessageKind.DELIVER, Protocol.NEWEST);
+		Conflict conflict = healWhileLosing(MessageKind.DELIVER);
 		this.cluster.cutOff(conflict.sender());
 		this.cluster.advance(MOMENT);
 		assertThat(conflict.sender().hub.isPartitioned()).isTrue();
@@ -329,7 +328,7 @@ class StateMergerTests {
 
 	@Test
 	void retriesEndWithAWarningIfNoReplyArrives(CapturedOutput output) {
-		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.NEWEST);
+		Conflict conflict = healWhileLosing(MessageKind.REPLY);
 		this.cluster.lost.add(MessageKind.REPLY);
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(conflict.sender().parts().merger().isIdle()).isTrue();
@@ -337,25 +336,13 @@ class StateMergerTests {
 		assertThat(output).contains("may not have been merged").doesNotContain("is lost");
 	}
 
-	@Test
-	void offerIsNotRepeatedWhileAnOlderNodeIsPresent(CapturedOutput output) {
-		Conflict conflict = healWhileLosing(MessageKind.REPLY, Protocol.OLDEST);
-		this.cluster.advance(Duration.ofMinutes(2));
-		assertThat(this.cluster.sent(MessageKind.DELIVER)).hasSize(1);
-		assertThat(count(conflict.survivor(), conflict.id())).isEqualTo(conflict.sum());
-		assertThat(output).contains("may not have been merged");
-	}
-
 	/**
 	 * Run a process on both sides of a partition, and lose one kind of message while the
 	 * partition heals.
-	 * @param protocol the protocol version of the node that survives
 	 */
-	private Conflict healWhileLosing(MessageKind kind, int protocol) {
+	private Conflict healWhileLosing(MessageKind kind) {
 		this.cluster.distribution = () -> new Sticky(64);
-		Member survivor = this.cluster.begin("m1");
-		survivor.protocol = protocol;
-		this.cluster.await(survivor.engine.start());
+		Member survivor = this.cluster.join("m1");
 		Member sender = this.cluster.join("m2");
 		String id = startOn(sender);
 		add(sender, id, 3);

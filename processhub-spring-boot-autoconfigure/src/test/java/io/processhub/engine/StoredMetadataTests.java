@@ -21,7 +21,6 @@ import io.processhub.StartOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.Slots;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.supervisor.definition.OnDemand;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -93,18 +92,6 @@ class StoredMetadataTests {
 		this.cluster.advance(Duration.ofMinutes(3));
 		assertThat(this.cluster.directory()).isEmpty();
 		assertThat(metadata(this.first, this.id)).isEqualTo(BERLIN);
-	}
-
-	@Test
-	void updateIsNotForwardedToANodeOfTheLastRelease() {
-		Member older = this.cluster.begin("older");
-		older.protocol = Protocol.OLDEST;
-		this.cluster.await(older.engine.start());
-		Member gateway = joinGateway();
-		this.cluster.leave(this.first);
-		this.cluster.leave(this.second);
-		this.cluster.await(gateway.hub.updateMetadata(this.id, BERLIN));
-		assertThat(this.cluster.sent(MessageKind.STORE_METADATA)).isEmpty();
 	}
 
 	@Test

@@ -21,11 +21,9 @@ import io.processhub.RestartPolicy;
 import io.processhub.TaskOperations;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for queues whose attempts run on several nodes.
@@ -148,48 +146,6 @@ class TaskGrantTests extends AbstractTaskQueueTests {
 		messages(MessageStatus.WAITING).forEach((task) -> this.cluster.await(this.first.hub.dropMessage(task.id())));
 		advance(2);
 		assertThat(this.runs).hasSize(CONCURRENCY).allMatch(Run::isInterrupted);
-	}
-
-	@Test
-	void nothingIsGrantedOrPausedWhileAnOlderNodeIsPresent() {
-		Member older = join("m4", Protocol.OLDEST);
-		submit(this.first, "a", 1);
-		running().forEach(Run::end);
-		this.cluster.await(this.first.hub.move(QUEUE, this.second.hub.localNode()));
-		submit(this.first, "a", CONCURRENCY);
-		assertThat(running()).hasSize(CONCURRENCY).extracting(Run::member).containsOnly(this.second);
-		assertThat(this.cluster.sent(MessageKind.GRANT)).noneMatch((sent) -> sent.to().equals(older.name));
-		assertThatIllegalStateException().isThrownBy(this.first.hub.tasks("export")::pause)
-			.withMessageContaining("finish the upgrade");
-	}
-
-	@Test
-	void moveToAnOlderNodeWaitsForGrantedAttemptsAndThenInterruptsThem() {
-		submit(this.first, "a", CONCURRENCY);
-		Member source = owner();
-		Member older = join("m4", Protocol.OLDEST);
-		running().stream().filter((run) -> run.member() == source).forEach(Run::end);
-		List<Run> granted = running();
-		this.first.hub.move(QUEUE, older.hub.localNode());
-		advance(3);
-		assertThat(owner()).isSameAs(source);
-		assertThat(granted).hasSize(4).noneMatch(Run::isInterrupted);
-		advance(6);
-		assertThat(owner()).isSameAs(older);
-		assertThat(granted).allMatch(Run::isInterrupted);
-	}
-
-	@Test
-	void failoverToAnOlderNodeInterruptsGrantedAttempts() {
-		submit(this.first, "a", CONCURRENCY);
-		Member source = owner();
-		List<Run> granted = running().stream().filter((run) -> run.member() != source).toList();
-		Member older = join("m4", Protocol.OLDEST);
-		granted.forEach((run) -> this.cluster.await(run.member().hub.drain()));
-		this.cluster.kill(source);
-		advance(1);
-		assertThat(owner()).isSameAs(older);
-		assertThat(granted).hasSize(4).allMatch(Run::isInterrupted);
 	}
 
 	@Test

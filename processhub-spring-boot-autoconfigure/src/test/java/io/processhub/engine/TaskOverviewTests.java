@@ -5,7 +5,6 @@
 
 package io.processhub.engine;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -14,15 +13,10 @@ import java.util.stream.IntStream;
 import com.jayway.jsonpath.JsonPath;
 import org.junit.jupiter.api.Test;
 
-import io.processhub.diagnostics.HubReport;
-import io.processhub.diagnostics.NodeReport;
-import io.processhub.diagnostics.ProcessLoad;
 import io.processhub.diagnostics.ReportJson;
 import io.processhub.diagnostics.TaskOverview;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.store.WorkflowMessageStore;
-import io.processhub.wire.WireReader;
-import io.processhub.wire.WireWriter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -88,18 +82,6 @@ class TaskOverviewTests extends AbstractTaskQueueTests {
 		Map<String, Object> json = overview.join().toJson();
 		assertThat(JsonPath.<List<String>>read(json, "$..attempts[*].node")).containsOnly("address of first");
 		assertThat(JsonPath.<List<String>>read(json, "$.warnings")).hasSize(2).first().asString().contains("second");
-	}
-
-	@Test
-	void nodeWhoseReportEndsBeforeTheAttemptsIsNamed() {
-		WireWriter writer = new WireWriter(64);
-		new NodeReport(SECOND, 0, 0, 1, Duration.ZERO, 0, new ProcessLoad(List.of(), List.of(), List.of()), List.of())
-			.writeTo(writer);
-		HubReport.Node old = new HubReport.Node("old", HubReport.Status.UP,
-				NodeReport.readFrom(new WireReader(writer.toByteArray())));
-		assertThat(new TaskOverview("", new HubReport(true, 0, List.of(old), null), Map.of(), null).toJson())
-			.containsEntry("warnings",
-					List.of("The running attempts of old are missing, because the node runs an older release."));
 	}
 
 	private Map<String, Object> task(String selected) {

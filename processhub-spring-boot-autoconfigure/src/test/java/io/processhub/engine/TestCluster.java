@@ -485,12 +485,18 @@ final class TestCluster {
 	}
 
 	/**
-	 * Let a hub join that speaks another version of the messages.
+	 * Let a hub with another protocol version join. Announcements are lost while it
+	 * starts, because it would otherwise be refused.
 	 */
 	Member joinOtherVersion(String name) {
 		Member member = begin(name);
 		member.otherVersion = true;
-		return start(member);
+		this.lost.add(MessageKind.ANNOUNCE);
+		await(member.engine.start());
+		this.lost.remove(MessageKind.ANNOUNCE);
+		member.parts().nodes().announce();
+		advance(Duration.ofSeconds(1));
+		return member;
 	}
 
 	private Member start(Member member) {

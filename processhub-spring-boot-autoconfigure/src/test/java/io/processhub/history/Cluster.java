@@ -73,15 +73,15 @@ final class Cluster implements AutoCloseable {
 		List<String> options = List.of("-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData",
 				"-Djava.io.tmpdir=" + workDirectory(Fault.nameOf(number)));
 		return () -> this.network.on(number,
-				this.classes.command(options,
-						Commands.concat(setupArguments(number), "--processhub.cluster.name=history",
-								"--processhub.cluster.port=" + Network.CLUSTER_PORT,
-								"--processhub.cluster.direct-port=" + Network.MESSAGE_PORT,
-								"--processhub.cluster.port-auto-increment=false",
-								"--processhub.cluster.backup-count=" + this.settings.backupCount(),
-								"--processhub.cluster.failure-detection.preset=balanced",
-								"--spring.datasource.url=" + this.database.url(), "--logging.level.io.processhub=info",
-								"--logging.level.com.hazelcast.internal.cluster=info")));
+				this.classes.command(options, Commands.concat(setupArguments(number),
+						"--processhub.cluster.name=history", "--processhub.cluster.port=" + Network.CLUSTER_PORT,
+						"--processhub.cluster.direct-port=" + Network.MESSAGE_PORT,
+						"--processhub.cluster.port-auto-increment=false",
+						"--processhub.cluster.backup-count=" + this.settings.backupCount(),
+						"--processhub.cluster.failure-detection.preset=balanced",
+						// A call must time out before its request does
+						"--processhub.hubs.default.call-timeout=5s", "--spring.datasource.url=" + this.database.url(),
+						"--logging.level.io.processhub=info", "--logging.level.com.hazelcast.internal.cluster=info")));
 	}
 
 	private List<String> setupArguments(int number) {

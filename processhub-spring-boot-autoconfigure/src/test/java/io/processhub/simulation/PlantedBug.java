@@ -634,10 +634,8 @@ enum PlantedBug {
 		}
 
 		SlotCommand rewrite(SlotCommand command) {
-			return (command instanceof SlotCommand.Change change)
-					? new SlotCommand.Change(change.knownRevision(), change.memberId(),
-							change.operations().stream().map(this.operations).toList(), change.refuseRemoved())
-					: command;
+			return (command instanceof SlotCommand.Change change) ? new SlotCommand.Change(change.knownRevision(),
+					change.memberId(), change.operations().stream().map(this.operations).toList()) : command;
 		}
 
 		private SlotReply rewrite(SlotCommand command, SlotReply reply) {

@@ -179,7 +179,7 @@ class SupervisorLeftStateTests {
 	void offerIsMergedBetweenMessages() {
 		Merging process = start(1, TOKEN, new Merging(this.log), null);
 		this.fixture.send("p", "a");
-		TestEnvelope offer = this.fixture.call("p", new StateOffer(this.fixture.codec.encode("other")));
+		TestEnvelope offer = this.fixture.call("p", new StateOffer(-1, this.fixture.codec.encode("other")));
 		this.fixture.send("p", "b");
 		this.fixture.run();
 		assertThat(this.log).containsExactly("started", "a", "merge other", "b");
@@ -190,7 +190,7 @@ class SupervisorLeftStateTests {
 	@Test
 	void offerThatIsRefusedLeavesTheInstanceAsItIs() {
 		start(1, TOKEN, new Merging(this.log), null);
-		TestEnvelope offer = this.fixture.call("p", new StateOffer(this.fixture.codec.encode("refused")));
+		TestEnvelope offer = this.fixture.call("p", new StateOffer(-1, this.fixture.codec.encode("refused")));
 		this.fixture.run();
 		assertThat(offer.answer).failsWithin(Duration.ZERO)
 			.withThrowableThat()
@@ -201,8 +201,8 @@ class SupervisorLeftStateTests {
 	@Test
 	void offerToWhatCannotMergeAndOfferWithoutAStateFail() {
 		start(1, TOKEN, new Recorder(this.log), null);
-		TestEnvelope offer = this.fixture.call("p", new StateOffer(this.fixture.codec.encode("other")));
-		TestEnvelope empty = this.fixture.call("p", new StateOffer(this.fixture.codec.encode(null)));
+		TestEnvelope offer = this.fixture.call("p", new StateOffer(-1, this.fixture.codec.encode("other")));
+		TestEnvelope empty = this.fixture.call("p", new StateOffer(-2, this.fixture.codec.encode(null)));
 		this.fixture.run();
 		assertThat(offer.answer).isCompletedExceptionally();
 		assertThat(empty.answer).isCompletedExceptionally();

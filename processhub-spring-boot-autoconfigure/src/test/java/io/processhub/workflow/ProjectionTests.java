@@ -168,23 +168,12 @@ class ProjectionTests extends AbstractWorkflowTests {
 	}
 
 	@Test
-	void requesterExpiresAfterAnOverdueReplyOnlyIfNoReplyCanFollow(@Autowired ProcessStore store) {
-		this.steps.on("a", (run) -> {
-			run.context().checkpoint().join();
-			throw new IOException();
-		});
-		ask(ID, (context) -> context.request("stored-1", new Work("a")));
-		// Release 841127b0 leaves no watchdog
-		assertThat(messages()).filteredOn((message) -> message.name().contains("watchdog"))
-			.singleElement()
-			.matches((watchdog) -> store.messages().drop(this.hub.hubId(), watchdog.id()));
-		this.hub.send("stored-1", new Work("unrelated"), DURABLE.after(Duration.ofDays(365))).join();
-		ask("listed-waiting", (context) -> context.request("missing", new Work("b"), Duration.ofSeconds(5)));
+	void requesterDoesNotExpireWhileAnOverdueReplyCanFollow() {
+		ask(ID, (context) -> context.request("missing", new Work("b"), Duration.ofSeconds(5)));
 		advance(70);
-		assertThat(log(ID)).containsExactly("ask", "unknown a");
-		assertThat(log("listed-waiting")).containsExactly("ask", "unknown b");
+		assertThat(log(ID)).containsExactly("ask", "unknown b");
 		this.time.advance(Duration.ofDays(91));
-		assertThat(this.rows.byId).containsOnlyKeys("listed-waiting");
+		assertThat(this.rows.byId).containsOnlyKeys(ID);
 	}
 
 	@Test

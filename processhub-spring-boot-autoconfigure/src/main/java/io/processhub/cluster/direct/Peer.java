@@ -546,9 +546,8 @@ final class Peer {
 
 	/**
 	 * Create the hello packet. The packet names the remote hub only if the outgoing
-	 * messages continue a sequence. Otherwise the remote hub must reset its state,
-	 * because a node of an older version would keep the out-of-order messages of an
-	 * earlier session.
+	 * messages continue a sequence. Otherwise the remote hub resets its state, which
+	 * discards the out-of-order messages of an earlier session.
 	 */
 	private Hello hello() {
 		long continued = this.outgoing.isSequenced() ? this.remoteIncarnation : 0;

@@ -14,8 +14,7 @@
  * <li>A node requests the port and a secret of the other node through Hazelcast, and
  * proves on the connection that it knows the secret ({@code ClientHandshake},
  * {@code ServerHandshake}). One connection carries both directions, so it is enough if
- * one of the two nodes can reach the other. A node of an older version does not provide a
- * port, and receives all messages through the fallback.</li>
+ * one of the two nodes can reach the other.</li>
  * <li>Once a connection has been established, messages get sequence numbers and are kept
  * until the other node acknowledges them. If the connection breaks, they are
  * retransmitted on the next connection, or through the fallback after 200 ms. The

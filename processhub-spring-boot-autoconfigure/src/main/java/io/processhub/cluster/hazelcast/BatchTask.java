@@ -34,8 +34,7 @@ public final class BatchTask implements Callable<byte[]>, DataSerializable, Haze
 
 	/**
 	 * The result of the task if the hub is not running on the target member. It is
-	 * encoded as an empty list of replies, so that senders that run the first ProcessHub
-	 * release can read it.
+	 * encoded as an empty list of replies.
 	 */
 	public static final byte[] NO_HUB = Batch.messagesToBytes(List.of());
 

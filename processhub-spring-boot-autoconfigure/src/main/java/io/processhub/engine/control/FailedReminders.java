@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -24,14 +23,12 @@ import org.springframework.util.Assert;
 import io.processhub.FailedReminder;
 import io.processhub.HubNode;
 import io.processhub.ProcessNotFoundException;
-import io.processhub.ProcessUnavailableException;
 import io.processhub.StartOptions;
 import io.processhub.StartResult;
 import io.processhub.StoredPage;
 import io.processhub.engine.lifecycle.ProcessCommands;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.routing.MessageSender;
 import io.processhub.engine.rows.PassivatedProcesses;
@@ -75,7 +72,7 @@ public record FailedReminders(HubContext context, Nodes nodes, Requests requests
 		if (from.startsWith(STORE_CURSOR)) {
 			return scanStore(after, new ArrayList<>(), deadline);
 		}
-		return ifSupported(() -> askNodes(after)).thenCompose((found) -> (found.size() == PAGE)
+		return askNodes(after).thenCompose((found) -> (found.size() == PAGE)
 				? CompletableFuture.completedStage(new StoredPage<>(found, NODES_CURSOR + found.get(PAGE - 1).id()))
 				: scanStore("", new ArrayList<>(found), deadline));
 	}
@@ -154,9 +151,8 @@ public record FailedReminders(HubContext context, Nodes nodes, Requests requests
 
 	private CompletionStage<Boolean> change(ReminderId id, boolean drop) {
 		ReminderCommand command = new ReminderCommand(id.name(), drop);
-		return ifSupported(() -> call(id.processId(), command))
-			.thenCompose((changed) -> changed ? CompletableFuture.completedStage(true)
-					: activate(id.processId()).thenCompose((activated) -> call(id.processId(), command)));
+		return call(id.processId(), command).thenCompose((changed) -> changed ? CompletableFuture.completedStage(true)
+				: activate(id.processId()).thenCompose((activated) -> call(id.processId(), command)));
 	}
 
 	private CompletionStage<Boolean> call(String processId, ReminderCommand command) {
@@ -175,13 +171,6 @@ public record FailedReminders(HubContext context, Nodes nodes, Requests requests
 			.thenCompose((specs) -> specs.isEmpty() ? CompletableFuture.completedStage(null)
 					: this.commands.activate(specs, this.context.now() + StartOptions.defaults().timeout().toNanos())
 						.thenAccept(StartResult::orThrow));
-	}
-
-	private <T> CompletionStage<T> ifSupported(Supplier<CompletionStage<T>> request) {
-		return (this.nodes.cluster().protocol() >= Protocol.FAILED_REMINDERS) ? request.get()
-				: CompletableFuture.failedStage(new ProcessUnavailableException(this.context.hubId(), null,
-						"Hub '%s' has nodes of an earlier release. Upgrade all nodes to list or change failed reminders"
-							.formatted(this.context.hubId())));
 	}
 
 }

@@ -142,10 +142,10 @@ public final class NodeCommands {
 	/**
 	 * Handle a request from another node to rebalance the processes of this node.
 	 * @return a callback that writes the reply, which contains the reason if processes
-	 * could not be moved; a node of an older release ignores that reason
+	 * could not be moved
 	 */
 	public CompletionStage<Consumer<WireWriter>> rebalanceRequested() {
-		return rebalanceHere().thenApply((blocked) -> (writer) -> blocked.ifPresent(writer::writeString));
+		return rebalanceHere().thenApply((blocked) -> (writer) -> writer.writeOptionalString(blocked.orElse(null)));
 	}
 
 	private CompletableFuture<Optional<String>> rebalanceHere() {
@@ -179,7 +179,7 @@ public final class NodeCommands {
 		}
 		return this.requests.ask(member, MessageKind.REBALANCE, 16, this.rebalanceTimeout, (writer) -> {
 		})
-			.thenApply((reply) -> Optional.ofNullable(readBlocked(reply)))
+			.thenApply((reply) -> Optional.ofNullable(reply.readOptionalString()))
 			.exceptionallyCompose((failure) -> this.context.retry(BACKOFF, () -> rebalance(node)));
 	}
 
@@ -197,10 +197,6 @@ public final class NodeCommands {
 		return "Node %s of hub '%s' keeps %d processes because their state cannot be handed over. The first is '%s': %s"
 			.formatted(this.context.node().name(), this.context.hubId(), reasons.size(), reasons.firstKey(),
 					reasons.firstEntry().getValue());
-	}
-
-	private static @Nullable String readBlocked(WireReader reply) {
-		return (reply.remaining() > 0) ? reply.readString() : null;
 	}
 
 	private HubNode find(@Nullable String node) {
@@ -224,11 +220,13 @@ public final class NodeCommands {
 				.failedStage(unavailable("Node %s of hub '%s' has left".formatted(node.name(), this.context.hubId())));
 		}
 		return this.requests.ask(member, MessageKind.DRAIN, 16, TIMEOUT, (writer) -> {
-			writer.writeByte(command.ordinal());
+			writer.writeByte(command.ordinal()).writeBoolean(deadline != null);
 			if (deadline != null) {
 				writer.writeLong(Durations.bounded(deadline).toMillis());
 			}
-		}).thenCompose((reply) -> proceed(node, new Report(reply.readEnum(Progress.values()), readBlocked(reply))));
+		})
+			.thenCompose((reply) -> proceed(node,
+					new Report(reply.readEnum(Progress.values()), reply.readOptionalString())));
 	}
 
 	private CompletionStage<Void> proceed(HubNode node, Report report) {
@@ -255,7 +253,7 @@ public final class NodeCommands {
 	 */
 	public CompletionStage<Consumer<WireWriter>> requested(WireReader request) {
 		DrainCommand command = request.readEnum(DrainCommand.values());
-		return execute(command, (request.remaining() > 0) ? Duration.ofMillis(request.readLong()) : null)
+		return execute(command, request.readBoolean() ? Duration.ofMillis(request.readLong()) : null)
 			.thenApply((report) -> report::writeTo);
 	}
 
@@ -341,16 +339,12 @@ public final class NodeCommands {
 	 * The reply of a node to a drain command.
 	 *
 	 * @param progress the progress of the command
-	 * @param blocked why processes cannot be moved off the node, or {@code null}. A node
-	 * of an older release ignores this text, and fails the drain without that reason
+	 * @param blocked why processes cannot be moved off the node, or {@code null}
 	 */
 	private record Report(Progress progress, @Nullable String blocked) {
 
 		void writeTo(WireWriter writer) {
-			writer.writeByte(this.progress.ordinal());
-			if (this.blocked != null) {
-				writer.writeString(this.blocked);
-			}
+			writer.writeByte(this.progress.ordinal()).writeOptionalString(this.blocked);
 		}
 
 	}

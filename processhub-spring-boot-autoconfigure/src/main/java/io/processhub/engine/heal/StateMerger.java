@@ -27,7 +27,6 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.ReplicaId;
 import io.processhub.engine.protocol.FailureCode;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.records.InstanceCheck;
 import io.processhub.engine.replication.ReplicatedStates;
 import io.processhub.engine.routing.MessageSender;
@@ -169,13 +168,10 @@ public final class StateMerger {
 		}
 	}
 
-	private Object message(byte[] state) {
-		if (this.sender.protocol() < Protocol.IDEMPOTENT_MERGES) {
-			return new StateOffer(state);
-		}
+	private StateOffer message(byte[] state) {
 		String name = this.context.node().id() + ":" + this.sequence.incrementAndGet();
 		long hash = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits();
-		return new StateOffer.Idempotent(hash | Long.MIN_VALUE, state);
+		return new StateOffer(hash | Long.MIN_VALUE, state);
 	}
 
 	private void offer(Offer offer) {
@@ -200,7 +196,7 @@ public final class StateMerger {
 	 * @param attempts the number of earlier attempts that have ended without a result
 	 */
 	private void deliver(Offer offer, long deadline, int attempts) {
-		Duration timeout = offer.isIdempotent() ? ATTEMPT_TIMEOUT.multipliedBy(1L << attempts) : DELIVERY_TIMEOUT;
+		Duration timeout = ATTEMPT_TIMEOUT.multipliedBy(1L << attempts);
 		this.sender.call(offer.id(), offer.replica(), offer.message(), null, timeout).whenComplete((nothing, error) -> {
 			if (error != null) {
 				Throwable failure = FailureCode.unwrap(error);
@@ -242,15 +238,11 @@ public final class StateMerger {
 	 * The state of a stopped instance that is to be sent to the surviving instance for
 	 * merging.
 	 */
-	private record Offer(String id, int replica, Object message, CompletableFuture<Void> ended) {
-
-		boolean isIdempotent() {
-			return this.message instanceof StateOffer.Idempotent;
-		}
+	private record Offer(String id, int replica, StateOffer message, CompletableFuture<Void> ended) {
 
 		boolean isRetryableAfter(Throwable failure) {
-			return is(MailboxFullException.class, failure)
-					|| (isIdempotent() && (isWithoutResult(failure) || is(HubPartitionedException.class, failure)));
+			return is(MailboxFullException.class, failure) || isWithoutResult(failure)
+					|| is(HubPartitionedException.class, failure);
 		}
 
 		boolean isWithoutResult(Throwable failure) {

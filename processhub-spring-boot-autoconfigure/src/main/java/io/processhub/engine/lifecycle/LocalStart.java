@@ -33,7 +33,6 @@ import io.processhub.engine.lifecycle.StartOutcome.Failed;
 import io.processhub.engine.lifecycle.StartOutcome.Started;
 import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.protocol.FailureCode;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.rows.StoredProcesses;
@@ -180,8 +179,7 @@ public final class LocalStart {
 		BusyIds.Marks marks = this.busy.markEach(ids);
 		CompletionStage<Map<String, DirectoryClient.RecordReply>> claimed = this.synchronizer
 			.restorations(claims.stream().map(SlotOperation::id).toList())
-			.thenCompose((restorations) -> this.directory.claim(withKnownRecords(claims, restorations),
-					this.nodes.cluster().protocol() >= Protocol.REMOVED_CLAIMS));
+			.thenCompose((restorations) -> this.directory.change(withKnownRecords(claims, restorations)));
 		CompletionStage<Map<String, StartOutcome>> ended = claimed
 			.thenCompose((replies) -> run(request, conditional, replies, marks, deadline))
 			.whenComplete((result, failure) -> marks.releaseAll());
@@ -201,8 +199,7 @@ public final class LocalStart {
 	/**
 	 * Check whether an earlier attempt of a request has started a process that has been
 	 * stopped since. A retry must not bring that process back. The directory refuses such
-	 * a claim too, but not while the cluster has older nodes, and not if the slot has
-	 * lost or evicted the tombstone.
+	 * a claim too, but not if the slot has lost or evicted the tombstone.
 	 * @return the outcome of the retry, or {@code null} if this node knows of no such
 	 * stop
 	 */

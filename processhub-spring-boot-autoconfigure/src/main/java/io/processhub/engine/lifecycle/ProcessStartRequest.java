@@ -57,9 +57,8 @@ public record ProcessStartRequest(long token, int hops, boolean checkExisting, L
 
 	public static ProcessStartRequest readFrom(WireReader reader) {
 		ProcessStartRequest request = new ProcessStartRequest(reader.readLong(), reader.readByte(),
-				reader.readBoolean(), reader.readAll(StoredSpec::readFrom),
-				reader.remaining() > 0 && reader.readBoolean(), reader.remaining() > 0 && reader.readBoolean(),
-				reader.remaining() > 0 && reader.readBoolean());
+				reader.readBoolean(), reader.readAll(StoredSpec::readFrom), reader.readBoolean(), reader.readBoolean(),
+				reader.readBoolean());
 		if (request.specs.stream().anyMatch((spec) -> ReplicaId.isAdditionalReplica(spec.id()))) {
 			throw new WireException("A start request must not contain the id of a replica");
 		}

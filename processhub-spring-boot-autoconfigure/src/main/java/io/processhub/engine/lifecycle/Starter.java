@@ -82,7 +82,7 @@ public final class Starter {
 		this.readiness = readiness;
 		this.localStart = localStart;
 		this.startErrors = startErrors;
-		this.superseded = new SupersededStarts(context, nodes, directory);
+		this.superseded = new SupersededStarts(context, directory);
 	}
 
 	/**

@@ -23,11 +23,9 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
 import io.processhub.engine.lifecycle.StartOutcome.Failed;
 import io.processhub.engine.lifecycle.StartOutcome.Started;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
-import io.processhub.engine.view.Nodes;
 import io.processhub.time.Backoff;
 
 /**
@@ -46,8 +44,6 @@ final class SupersededStarts {
 
 	private final HubContext context;
 
-	private final Nodes nodes;
-
 	private final DirectoryClient directory;
 
 	/**
@@ -55,9 +51,8 @@ final class SupersededStarts {
 	 */
 	private final Map<Long, Set<String>> inDoubt = new ConcurrentHashMap<>();
 
-	SupersededStarts(HubContext context, Nodes nodes, DirectoryClient directory) {
+	SupersededStarts(HubContext context, DirectoryClient directory) {
 		this.context = context;
-		this.nodes = nodes;
 		this.directory = directory;
 	}
 
@@ -87,7 +82,7 @@ final class SupersededStarts {
 				.stream()
 				.filter((id) -> isExisting(outcomes.get(id)))
 				.toList();
-			if (existing.isEmpty() || this.nodes.cluster().protocol() < Protocol.SUPERSEDED_STARTS) {
+			if (existing.isEmpty()) {
 				return CompletableFuture.completedStage(outcomes);
 			}
 			return TimeLimit.withTimeout(this.context, mark(token, existing, deadline).thenApply((marked) -> outcomes),

@@ -8,7 +8,6 @@ package io.processhub.engine.messages;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -40,17 +39,13 @@ public final class Journals {
 
 	private final StoreCodec codec;
 
-	private final BooleanSupplier olderNodes;
-
 	private final RateLimitedLog warnings;
 
-	public Journals(HubContext context, JournaledTypes types, @Nullable JournalStore store, MessageTable table,
-			BooleanSupplier olderNodes) {
+	public Journals(HubContext context, JournaledTypes types, @Nullable JournalStore store, MessageTable table) {
 		this.context = context;
 		this.types = types;
 		this.store = store;
 		this.codec = table.serializer().codec();
-		this.olderNodes = olderNodes;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 	}
 
@@ -59,12 +54,6 @@ public final class Journals {
 	 */
 	public @Nullable Journal of(String id, @Nullable JournalSettings settings) {
 		if (settings == null || this.store == null) {
-			return null;
-		}
-		if (this.olderNodes.getAsBoolean()) {
-			this.warnings.warn(() -> ("Hub '%s' records no journals while it has nodes of an earlier release, which "
-					+ "would not erase them. Upgrade ProcessHub on all nodes")
-				.formatted(this.context.hubId()));
 			return null;
 		}
 		return new Journal(id, settings, this.context.node().name(), this.context.scheduler(), this.codec);

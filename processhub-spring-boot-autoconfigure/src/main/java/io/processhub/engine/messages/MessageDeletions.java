@@ -22,7 +22,6 @@ import java.util.function.Consumer;
 
 import io.processhub.HubNode;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
@@ -32,9 +31,9 @@ import io.processhub.wire.WireWriter;
 
 /**
  * Propagates the deletion of durable messages to the nodes that have already read them.
- * The deleting node announces the ids. Because an announcement can be lost, and an older
- * node sends none, each node also verifies that the messages that stay in its memory for
- * several seconds still exist.
+ * The deleting node announces the ids. Because an announcement can be lost, each node
+ * also verifies that the messages that stay in its memory for several seconds still
+ * exist.
  * <p>
  * A deletion applies only to the copy in memory. If the store returns the id again, for
  * example after a restore from a backup, the message is delivered once its tombstone has
@@ -115,7 +114,7 @@ public final class MessageDeletions {
 	public CompletionStage<Void> announce(Collection<Long> ids) {
 		onDeleted(ids);
 		Cluster cluster = this.nodes.cluster();
-		if (ids.isEmpty() || cluster.protocol() < Protocol.DELETIONS) {
+		if (ids.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
 		List<CompletableFuture<?>> replies = new ArrayList<>();

@@ -184,10 +184,7 @@ public final class MessageNotifier {
 		for (QueueHead recipient : recipients) {
 			String id = recipient.processId();
 			ProcessRecord record = this.registry.get(id);
-			if (id.equals(WorkflowMessages.HELD)) {
-				this.messages.forwardHeld();
-			}
-			else if (id.equals(RequestCancellation.RECIPIENT)) {
+			if (id.equals(RequestCancellation.RECIPIENT)) {
 				this.messages.canceller().trigger();
 			}
 			else if (ParkedRequests.isQueue(id)) {
@@ -227,8 +224,7 @@ public final class MessageNotifier {
 	 */
 	public void onNotice(WireReader body) {
 		List<String> ids = body.readAll(WireReader::readString);
-		read(ids, (body.remaining() > 0) ? body.readAll((in) -> new QueueHead(in.readString(), in.readLong()))
-				: ids.stream().map((id) -> new QueueHead(id, 0)).toList());
+		read(ids, body.readAll((in) -> new QueueHead(in.readString(), in.readLong())));
 	}
 
 	private void read(List<String> ids, List<QueueHead> oldTasks) {
@@ -299,8 +295,7 @@ public final class MessageNotifier {
 		if (record != null && record.state() != ProcessState.FAILED) {
 			return isStranded(record);
 		}
-		return !id.equals(WorkflowMessages.HELD) && !ParkedRequests.isQueue(id)
-				&& !id.equals(RequestCancellation.RECIPIENT)
+		return !ParkedRequests.isQueue(id) && !id.equals(RequestCancellation.RECIPIENT)
 				&& (this.context.onDemand(id) == null || this.unstartable.containsKey(id));
 	}
 

@@ -31,7 +31,6 @@ import io.processhub.store.MessageStore;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.WorkflowMessageStore;
 import io.processhub.time.Backoff;
-import io.processhub.value.PeerVersions;
 
 /**
  * Asynchronous access to the durable messages of one hub in the store, for threads that
@@ -62,7 +61,7 @@ public final class MessageTable {
 		this.requests = requests;
 		this.store = store;
 		this.policy = policy;
-		this.serializer = new DurableMessageSerializer(policy.codec().forHub(PeerVersions.CURRENT));
+		this.serializer = new DurableMessageSerializer(policy.codec());
 	}
 
 	public MessagePolicy policy() {
@@ -106,13 +105,12 @@ public final class MessageTable {
 	}
 
 	/**
-	 * Return whether a passivated process may have an unhandled message. A request that
-	 * an earlier release has held back may be for any process. The queries follow the
-	 * order in which a message can change its place. Blocks.
+	 * Return whether a passivated process may have an unhandled message. The queries
+	 * follow the order in which a message can change its place. Blocks.
 	 */
 	public boolean mayHaveMessages(String id) {
-		return hasMessages(WorkflowMessages.HELD, MessageStatus.WAITING) || hasMessages(id, MessageStatus.FAILED)
-				|| hasMessages(id, MessageStatus.DELAYED) || hasMessages(id, MessageStatus.WAITING);
+		return hasMessages(id, MessageStatus.FAILED) || hasMessages(id, MessageStatus.DELAYED)
+				|| hasMessages(id, MessageStatus.WAITING);
 	}
 
 	private boolean hasMessages(String id, MessageStatus status) {

@@ -104,29 +104,10 @@ public final class ProcessEraser {
 
 	private CompletionStage<Void> deleteMessages(List<String> ids, BiConsumer<String, EntryLockedException> onLock) {
 		CompletionStage<Void> deleted = CompletableFuture.completedStage(null);
-		// Held messages come first, because they may be forwarded in the meantime
-		Set<String> destinations = Set.copyOf(ids);
-		for (MessageStatus status : UNHANDLED) {
-			deleted = deleted.thenCompose((previous) -> deleteHeldMessages(destinations, status, 0));
-		}
 		for (String id : ids) {
 			deleted = deleted.thenCompose((previous) -> deleteMessages(id, onLock));
 		}
 		return deleted;
-	}
-
-	private CompletionStage<Void> deleteHeldMessages(Set<String> destinations, MessageStatus status, long after) {
-		return this.messages.table().queryForCaller((store, hub) -> {
-			List<MessageInfo> page = store.listOf(hub, status, WorkflowMessages.HELD, after, PAGE);
-			page.forEach((message) -> this.messages.find(hub, message.id())
-				.map(MessageDocument::workflow)
-				.filter((header) -> destinations.contains(header.destination()))
-				.ifPresent((header) -> this.messages.drop(store, hub, message.id(), false)));
-			return page;
-		})
-			.thenCompose(
-					(page) -> (page.size() == PAGE) ? deleteHeldMessages(destinations, status, page.get(PAGE - 1).id())
-							: CompletableFuture.completedStage(null));
 	}
 
 	private CompletionStage<Void> deleteMessages(String id, BiConsumer<String, EntryLockedException> onLock) {

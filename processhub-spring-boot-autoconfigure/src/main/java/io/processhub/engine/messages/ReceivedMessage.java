@@ -371,8 +371,7 @@ public final class ReceivedMessage implements DurableMessage {
 	 */
 	@Nullable CompletedMessage toFailed(Throwable error) {
 		MessageDocument parsed = tryParse();
-		if (parsed == null || !parsed.request() || (this.messages.hasOlderNodes()
-				&& (!isFailureExpected() || error instanceof UnrecordedResultException))) {
+		if (parsed == null || !parsed.request()) {
 			return null;
 		}
 		MessageDocument failure = failure(WorkflowHeader.Kind.FAILURE, error).withErrorText(ErrorText.withRoot(error));

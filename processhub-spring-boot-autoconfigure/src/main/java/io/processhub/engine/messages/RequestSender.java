@@ -109,9 +109,6 @@ public final class RequestSender {
 		Assert.isTrue(!options.isUntilComplete() || !task,
 				"A task replies with its return value; remove RequestOptions.untilComplete(), or send the request to a process");
 		checkStore();
-		Assert.state(!this.messages.hasOlderNodes(),
-				() -> "Hub '%s' has nodes of an earlier release, which cannot cancel requests. Upgrade ProcessHub on all nodes before using RequestOptions"
-					.formatted(this.context.hubId()));
 	}
 
 	private void checkStore() {

@@ -20,7 +20,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
@@ -112,12 +111,7 @@ public final class ResultAnnouncer {
 	}
 
 	private List<String> receivers(Cluster cluster) {
-		return cluster.others()
-			.stream()
-			.filter((node) -> this.nodes.protocolOf(node.id()) >= Protocol.RESULTS)
-			.map((node) -> cluster.member(node.id()))
-			.filter(Objects::nonNull)
-			.toList();
+		return cluster.others().stream().map((node) -> cluster.member(node.id())).filter(Objects::nonNull).toList();
 	}
 
 	private CompletableFuture<?> send(String member, List<String> ids) {

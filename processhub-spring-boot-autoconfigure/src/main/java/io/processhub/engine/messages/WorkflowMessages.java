@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -25,37 +23,25 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 import io.processhub.SendOptions;
-import io.processhub.engine.database.RequestKind;
-import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageStore;
-import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.NewMessage;
 import io.processhub.store.RequestKeys;
 import io.processhub.store.StateCommit;
-import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 
 /**
- * Addresses tasks, requests and outcomes. Release {@code 841127b0} held requests and
- * outcomes back under a reserved process id while its hub had older nodes. Such rows may
- * still be in the store, and are forwarded once the {@link MessagePoller} finds them.
+ * Addresses tasks, requests and outcomes.
  */
 public final class WorkflowMessages {
-
-	static final String HELD = "processhub.held-requests";
-
-	private static final int BATCH = 256;
 
 	private static final Log logger = LogFactory.getLog(WorkflowMessages.class);
 
 	private final RateLimitedLog warnings;
-
-	private final CoalescingTask forwarding;
 
 	private final HubContext context;
 
@@ -71,17 +57,14 @@ public final class WorkflowMessages {
 
 	private final RequestAdmission admission;
 
-	private final BooleanSupplier olderNodes;
-
 	private final boolean storeCancelsTimeouts;
 
 	private final Supplier<MessageNotifier> notifier;
 
 	public WorkflowMessages(HubContext context, MessageTable table, MessageDeletions deletions, Journals journals,
-			BooleanSupplier olderNodes, Supplier<MessageNotifier> notifier) {
+			Supplier<MessageNotifier> notifier) {
 		this.context = context;
 		this.table = table;
-		this.olderNodes = olderNodes;
 		this.storeCancelsTimeouts = table.supportsWorkflows() && table.workflows().cancelsTimeouts();
 		this.taskReader = new TaskReader(context, table);
 		this.deletions = deletions;
@@ -90,7 +73,6 @@ public final class WorkflowMessages {
 		this.notifier = notifier;
 		this.canceller = new RequestCanceller(context, this, table);
 		this.admission = new RequestAdmission(context, table, this.canceller, this.warnings);
-		this.forwarding = new CoalescingTask(context.background(), "Forwarding requests", this::forwardNext);
 	}
 
 	public MessageDeletions deletions() {
@@ -125,10 +107,6 @@ public final class WorkflowMessages {
 		return this.warnings;
 	}
 
-	boolean hasOlderNodes() {
-		return this.olderNodes.getAsBoolean();
-	}
-
 	boolean storeCancelsTimeouts() {
 		return this.storeCancelsTimeouts;
 	}
@@ -149,7 +127,6 @@ public final class WorkflowMessages {
 	}
 
 	private NewMessage create(MessageDocument document, UnaryOperator<String> cancellableKey) {
-		// Release 841127b0 finds the key of a request only in its row
 		return create(document,
 				document.cancellableKey()
 					.map(cancellableKey)
@@ -229,10 +206,8 @@ public final class WorkflowMessages {
 
 	private @Nullable NewMessage outcomeOfDeletion(MessageDocument deleted) {
 		if (deleted.request()) {
-			return (deleted.header().expected().failure() || !hasOlderNodes())
-					? createOutcome(deleted.toOutcome(WorkflowHeader.Kind.FAILURE,
-							WorkflowHeader.Result.unknown("The request was deleted")), false)
-					: create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null));
+			return createOutcome(deleted.toOutcome(WorkflowHeader.Kind.FAILURE,
+					WorkflowHeader.Result.unknown("The request was deleted")), false);
 		}
 		OutcomeType type = OutcomeType.of(deleted);
 		return (type == null) ? null : switch (type) {
@@ -276,30 +251,6 @@ public final class WorkflowMessages {
 				() -> "The request %s to %s of hub '%s' has failed, and is kept as the dead letter %d because its requester '%s' has been stopped or has no @OnFailure method: %s"
 					.formatted(request.name(), TaskType.describe(header.recipient()), hub, id, header.requester(),
 							failure.toFailure()));
-	}
-
-	void forwardHeld() {
-		if (this.table.supportsWorkflows()) {
-			this.forwarding.trigger();
-		}
-	}
-
-	private CompletionStage<?> forwardNext() {
-		return this.table.query(RequestKind.CONDITIONAL_WRITE, (store, hub) -> {
-			Slice<StoredMessage> held = this.table.workflows().readAfter(hub, HELD, 0, BATCH);
-			List<CompletedMessage> forwarded = held.items()
-				.stream()
-				.flatMap((message) -> this.table.serializer()
-					.tryParse(message.body())
-					.filter((document) -> document.workflow() != null)
-					.map((document) -> replacement(message.id(), create(document)))
-					.stream())
-				.toList();
-			if (replace(hub, forwarded).contains(true) && held.more()) {
-				forwardHeld();
-			}
-			return true;
-		});
 	}
 
 	static CompletedMessage replacement(long id, NewMessage next) {

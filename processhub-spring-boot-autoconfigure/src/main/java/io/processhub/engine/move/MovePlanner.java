@@ -126,7 +126,7 @@ public final class MovePlanner {
 				!cluster.acceptsProcessesHere(), cluster.acceptsProcessesHere() || this.nodes.isDrained());
 		boolean single = this.replicas.isSingleInstance(cluster);
 		boolean sticky = this.replicas.mayStay(cluster);
-		if (single && sticky && !rebalancing && allFit(cluster)) {
+		if (single && sticky && !rebalancing) {
 			return plan;
 		}
 		Map<HubNode, Integer> shares = sticky ? this.loads.surplus() : null;
@@ -137,19 +137,6 @@ public final class MovePlanner {
 			place(single ? this.loads.batch() : this.loads.takeover(), plan);
 		}
 		return plan;
-	}
-
-	/**
-	 * Return whether this node has the labels that all of its processes require. It may
-	 * lack some, because a node of an older release ignores labels and may move a process
-	 * to any node.
-	 */
-	private boolean allFit(Cluster cluster) {
-		String local = this.context.node().id();
-		return this.supervisor.ids()
-			.stream()
-			.map((id) -> this.registry.on(local, id))
-			.allMatch((record) -> record == null || cluster.fitsHere(record.spec()));
 	}
 
 	/**

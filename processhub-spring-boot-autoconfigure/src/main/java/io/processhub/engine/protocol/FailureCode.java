@@ -112,8 +112,6 @@ public enum FailureCode {
 			writer.writeByte(HANDLER.ordinal()).writeString(text).writeString(call.getExceptionType());
 			return;
 		}
-		// Append the id of the process that the failure concerns. An older node ignores
-		// the id and assumes that the failure concerns the process that it called
 		writer.writeByte(kind.ordinal()).writeString(text).writeOptionalString(failure.getProcessId());
 		ValueRefusedException refusal = (kind == UNAVAILABLE || kind == SERIALIZATION)
 				? ValueRefusedException.find(failure) : null;
@@ -172,7 +170,7 @@ public enum FailureCode {
 		if (kind == HANDLER) {
 			return new ProcessCallException(hub, called, reader.readString(), text, null);
 		}
-		String processId = (reader.remaining() > 0) ? reader.readOptionalString() : called;
+		String processId = reader.readOptionalString();
 		return switch (kind) {
 			case HANDLER -> throw new WireException("A handler failure is not expected here");
 			case NOT_FOUND -> new ProcessNotFoundException(hub, processId, text);

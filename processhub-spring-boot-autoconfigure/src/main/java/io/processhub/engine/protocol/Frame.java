@@ -22,14 +22,14 @@ import io.processhub.wire.WireWriter;
 public record Frame(MessageKind kind, long correlation, WireReader body) {
 
 	/**
-	 * The version of the message format. Messages of another version cannot be read.
+	 * The first byte of every message, in every version of the protocol.
 	 */
-	public static final int VERSION = 1;
+	public static final int MARKER = 1;
 
 	private static final long MAX_TIMEOUT_MILLIS = Duration.ofHours(1).toMillis();
 
 	public static WireWriter begin(MessageKind kind, long correlation, int expectedSize) {
-		return new WireWriter(12 + expectedSize).writeByte(VERSION).writeByte(kind.ordinal()).writeLong(correlation);
+		return new WireWriter(12 + expectedSize).writeByte(MARKER).writeByte(kind.ordinal()).writeLong(correlation);
 	}
 
 	/**
@@ -50,9 +50,9 @@ public record Frame(MessageKind kind, long correlation, WireReader body) {
 
 	public static Frame read(byte[] message) {
 		WireReader reader = new WireReader(message);
-		int version = reader.readByte();
-		if (version != VERSION) {
-			throw new WireException("Message of version " + version + ", but this node speaks version " + VERSION);
+		int marker = reader.readByte();
+		if (marker != MARKER) {
+			throw new WireException("Message begins with " + marker + " instead of " + MARKER);
 		}
 		return new Frame(MessageKind.of(reader.readByte()), reader.readLong(), reader);
 	}

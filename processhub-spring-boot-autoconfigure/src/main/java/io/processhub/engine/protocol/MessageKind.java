@@ -14,9 +14,9 @@ public enum MessageKind {
 
 	/**
 	 * Carries the sender's announcement, in which a node describes itself to the others.
-	 * The reply carries the receiver's announcement. This kind keeps ordinal 0 and its
-	 * leading fields in every version of the message format, so that incompatible nodes
-	 * can still recognize each other.
+	 * The reply carries the receiver's announcement. This kind and {@link #ANSWER} keep
+	 * their ordinals in every version of the protocol, so that nodes of different
+	 * versions recognize each other.
 	 */
 	ANNOUNCE,
 

@@ -138,9 +138,6 @@ public final class Requests {
 		reply(MessageKind.ANSWER, member, correlation, body);
 	}
 
-	/**
-	 * Send a partial reply, which requires {@link Protocol#PARTIAL_REPLIES}.
-	 */
 	public void replyPartially(String member, long correlation, Consumer<WireWriter> body) {
 		reply(MessageKind.PARTIAL_ANSWER, member, correlation, body);
 	}

@@ -98,26 +98,11 @@ public final class DirectoryClient {
 	 */
 	public CompletionStage<Map<String, RecordReply>> change(Collection<? extends SlotOperation> operations,
 			boolean backedUp) {
-		return change(operations, backedUp, false);
-	}
-
-	/**
-	 * Apply changes that include claims to the directory.
-	 * @param refuseRemoved see {@link SlotCommand.Change#refuseRemoved()}
-	 * @return the reply to the last change of each id
-	 */
-	public CompletionStage<Map<String, RecordReply>> claim(Collection<? extends SlotOperation> operations,
-			boolean refuseRemoved) {
-		return change(operations, false, refuseRemoved);
-	}
-
-	private CompletionStage<Map<String, RecordReply>> change(Collection<? extends SlotOperation> operations,
-			boolean backedUp, boolean refuseRemoved) {
 		Map<Integer, List<SlotOperation>> bySlot = group(operations, SlotOperation::id);
 		Map<Integer, SlotCommand> commands = new HashMap<>();
 		String known = this.memberIdAtLastLoad;
 		bySlot.forEach((slot, changes) -> commands.put(slot,
-				new SlotCommand.Change(this.registry.revision(slot), known, changes, refuseRemoved)));
+				new SlotCommand.Change(this.registry.revision(slot), known, changes)));
 		return checked(backedUp ? this.directory.executeBackedUp(commands) : this.directory.execute(commands))
 			.thenApply((replies) -> {
 				Map<String, RecordReply> repliesById = new HashMap<>(operations.size() * 2);

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.cluster.Membership;
 import io.processhub.directory.Slots;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -74,7 +73,7 @@ public final class RegistryCatchUp {
 	public CompletionStage<List<Integer>> requestRepair(IntToLongFunction digests) {
 		Cluster cluster = this.nodes.cluster();
 		String oldest = oldestOther(cluster);
-		if (oldest == null || cluster.protocol() < Protocol.REGISTRY_CATCH_UP) {
+		if (oldest == null) {
 			return CompletableFuture.completedStage(List.of());
 		}
 		return this.requests

@@ -193,9 +193,7 @@ public final class Synchronizer {
 				.toList();
 			byte[] frame = Requests.write(MessageKind.CHANGES, batch.size() * 64, (writer) -> {
 				writer.writeAll(batch, (to, change) -> change.writeTo(to));
-				if (!startedWithoutState.isEmpty()) {
-					writer.writeAll(startedWithoutState, WireWriter::writeString);
-				}
+				writer.writeAll(startedWithoutState, WireWriter::writeString);
 			});
 			switch (this.synchronization.channel()) {
 				case MESSAGES -> spread(others, frame);
@@ -251,7 +249,7 @@ public final class Synchronizer {
 	 */
 	public void changed(WireReader message) {
 		List<RegistryChange> changes = message.readAll(RegistryChange::readFrom);
-		List<String> withoutState = (message.remaining() > 0) ? message.readAll(WireFields::readProcess) : List.of();
+		List<String> withoutState = message.readAll(WireFields::readProcess);
 		changes.forEach(this.registry::apply);
 		this.withoutState.accept(withoutState);
 	}

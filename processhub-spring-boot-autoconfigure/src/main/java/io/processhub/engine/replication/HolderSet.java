@@ -22,8 +22,7 @@ import io.processhub.wire.WireWriter;
  * @param incarnations the most recent incarnations (starts of the process id) that have
  * used the state, oldest first. There is more than one if a process was started again
  * without having been stopped
- * @param epoch the highest epoch under which an instance has acquired the state, or 0 if
- * the set comes from a node of an older release
+ * @param epoch the highest epoch under which an instance has acquired the state
  */
 record HolderSet(long term, String type, List<String> holders, List<Long> incarnations, long epoch) {
 
@@ -34,33 +33,17 @@ record HolderSet(long term, String type, List<String> holders, List<Long> incarn
 	void writeTo(WireWriter writer) {
 		writer.writeLong(this.term).writeString(this.type);
 		writer.writeAll(this.holders, WireWriter::writeString).writeAll(this.incarnations, WireWriter::writeLong);
+		writer.writeLong(this.epoch);
 	}
 
 	static HolderSet readFrom(WireReader reader) {
 		HolderSet set = new HolderSet(WireFields.readEpoch(reader), WireFields.readName(reader),
 				List.copyOf(reader.readAll(WireFields::readName)), List.copyOf(reader.readAll(WireReader::readLong)),
-				0);
+				WireFields.readRevision(reader));
 		if (set.holders.isEmpty() || set.incarnations.isEmpty()) {
 			throw new WireException("A holder set must have a holder and an incarnation");
 		}
 		return set;
-	}
-
-	/**
-	 * Write the epoch, which {@link #writeTo} omits. A message carries the epochs of its
-	 * sets after all fields that older releases know.
-	 */
-	void writeEpochTo(WireWriter writer) {
-		writer.writeLong(this.epoch);
-	}
-
-	/**
-	 * Read the epoch of this set from the end of a message, if the sender has written it.
-	 */
-	HolderSet withEpochFrom(WireReader reader) {
-		return (reader.remaining() > 0)
-				? new HolderSet(this.term, this.type, this.holders, this.incarnations, WireFields.readRevision(reader))
-				: this;
 	}
 
 }

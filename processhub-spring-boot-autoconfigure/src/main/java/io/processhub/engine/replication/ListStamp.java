@@ -10,8 +10,7 @@ import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The member list of {@code store-quorum} under which a node has replied. The stamp is at
- * the end of a reply, because older releases do not know it.
+ * The member list of {@code store-quorum} under which a node has replied.
  *
  * @param version the version of the list, or 0 if no list is in effect
  * @param inSync whether the node knows all holder sets
@@ -30,13 +29,11 @@ record ListStamp(long version, boolean inSync) {
 	}
 
 	void writeTo(WireWriter writer) {
-		if (this.version != 0) {
-			writer.writeLong(this.version).writeBoolean(this.inSync);
-		}
+		writer.writeLong(this.version).writeBoolean(this.inSync);
 	}
 
 	static ListStamp readFrom(WireReader reader) {
-		return (reader.remaining() > 0) ? new ListStamp(reader.readLong(), reader.readBoolean()) : NONE;
+		return new ListStamp(reader.readLong(), reader.readBoolean());
 	}
 
 }

@@ -159,8 +159,7 @@ final class RegisterChannels {
 	private static List<Response> read(WireReader reader, int expected) {
 		RosterReport report = reader.readBoolean() ? RosterReport.readFrom(reader) : null;
 		List<RegisterReply> replies = RegisterReply.readAll(reader);
-		RosterReport stamped = (report != null) ? report.with(ListStamp.readFrom(reader)) : null;
-		List<Response> responses = replies.stream().map((reply) -> new Response(reply, stamped)).toList();
+		List<Response> responses = replies.stream().map((reply) -> new Response(reply, report)).toList();
 		if (responses.size() != expected) {
 			throw new WireException("Received " + responses.size() + " replies to " + expected + " register commands");
 		}
@@ -217,9 +216,6 @@ final class RegisterChannels {
 				report.writeTo(writer);
 			}
 			RegisterReply.writeAll(writer, replies);
-			if (acquiring) {
-				report.stamp().writeTo(writer);
-			}
 		};
 	}
 
@@ -236,7 +232,7 @@ final class RegisterChannels {
 	 *
 	 * @param reply the reply to the command
 	 * @param report how complete the node's knowledge of the registers is; always present
-	 * for {@code PREPARE}, and for {@code PUBLISH} unless the node runs an older release
+	 * for {@code PREPARE} and {@code PUBLISH}
 	 */
 	record Response(RegisterReply reply, @Nullable RosterReport report) {
 	}

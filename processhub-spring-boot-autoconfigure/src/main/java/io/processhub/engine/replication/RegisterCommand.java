@@ -69,23 +69,12 @@ record RegisterCommand(Kind kind, String id, long term, @Nullable HolderSet hold
 		}
 	}
 
-	/**
-	 * Write a batch of commands, which must be the last part of its message.
-	 */
 	static void writeAll(WireWriter writer, List<RegisterCommand> commands) {
 		writer.writeAll(commands, (to, command) -> command.writeTo(to));
-		for (RegisterCommand command : commands) {
-			if (command.holders != null) {
-				command.holders.writeEpochTo(writer);
-			}
-		}
 	}
 
 	static List<RegisterCommand> readAll(WireReader reader) {
-		return reader.readAll(RegisterCommand::readFrom)
-			.stream()
-			.map((each) -> (each.holders != null) ? publish(each.id, each.holders.withEpochFrom(reader)) : each)
-			.toList();
+		return reader.readAll(RegisterCommand::readFrom);
 	}
 
 	private static RegisterCommand readFrom(WireReader reader) {

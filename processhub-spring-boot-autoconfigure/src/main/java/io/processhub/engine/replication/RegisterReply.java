@@ -38,26 +38,12 @@ record RegisterReply(boolean accepted, long promised, @Nullable HolderSet holder
 		}
 	}
 
-	/**
-	 * Write replies, followed by the epochs of their holder sets, which older releases
-	 * ignore.
-	 */
 	static void writeAll(WireWriter writer, List<RegisterReply> replies) {
 		writer.writeAll(replies, (to, reply) -> reply.writeTo(to));
-		for (RegisterReply reply : replies) {
-			if (reply.holders != null) {
-				reply.holders.writeEpochTo(writer);
-			}
-		}
 	}
 
 	static List<RegisterReply> readAll(WireReader reader) {
-		return reader.readAll(RegisterReply::readFrom)
-			.stream()
-			.map((each) -> (each.holders != null)
-					? new RegisterReply(each.accepted, each.promised, each.holders.withEpochFrom(reader), each.copy)
-					: each)
-			.toList();
+		return reader.readAll(RegisterReply::readFrom);
 	}
 
 	private static RegisterReply readFrom(WireReader reader) {

@@ -107,16 +107,15 @@ final class RegisterSynchronizer {
 				Arrays.stream(digests).forEach(writer::writeLong);
 			})
 			.thenCompose((reply) -> {
-				RosterReport unstamped = RosterReport.readFrom(reply);
+				RosterReport report = RosterReport.readFrom(reply);
 				long floor = WireFields.readRevision(reply);
 				int nextSlot = WireFields.readNumber(reply);
 				if (nextSlot <= firstSlot) {
 					throw new WireException("Slot " + nextSlot + " does not follow slot " + firstSlot);
 				}
 				reply.readAll((from) -> Map.entry(WireFields.readProcess(from), HolderSet.readFrom(from)))
-					.forEach((each) -> this.table.learn(each.getKey(), each.getValue().withEpochFrom(reply)));
+					.forEach((each) -> this.table.learn(each.getKey(), each.getValue()));
 				this.table.raiseFloor(floor);
-				RosterReport report = unstamped.with(ListStamp.readFrom(reply));
 				return (nextSlot < Slots.COUNT) ? pull(member, view, nextSlot).thenApply((later) -> report)
 						: CompletableFuture.completedFuture(report);
 			});
@@ -148,8 +147,6 @@ final class RegisterSynchronizer {
 			report.writeTo(writer);
 			writer.writeLong(this.table.floor()).writeInt(nextSlot);
 			writer.writeAll(page, (to, each) -> each.getValue().writeTo(to.writeString(each.getKey())));
-			page.forEach((each) -> each.getValue().writeEpochTo(writer));
-			report.stamp().writeTo(writer);
 		};
 	}
 

@@ -237,8 +237,8 @@ record Responders(Map<String, RosterReport> reports, ListedMembers listed) {
 		Set<String> acceptors = new HashSet<>();
 		responses.forEach((node, response) -> {
 			RosterReport report = response.report();
-			if (report == null || (hasSameList(report) && report.knownNodes().allMatch(known::contains)
-					&& report.knownNodes().anyMatch(holder::equals))) {
+			if (report != null && hasSameList(report) && report.knownNodes().allMatch(known::contains)
+					&& report.knownNodes().anyMatch(holder::equals)) {
 				acceptors.add(node);
 			}
 		});

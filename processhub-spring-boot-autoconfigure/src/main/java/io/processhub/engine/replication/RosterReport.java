@@ -32,7 +32,7 @@ import io.processhub.wire.WireWriter;
  * @param largestAtSync the largest cluster size that it knew at its last synchronization
  * @param attemptedViews the later views in which another node has synchronized with it
  * before it had synchronized itself. Other nodes may have run processes in these views
- * @param stamp the member list under which the node has replied, which is sent separately
+ * @param stamp the member list under which the node has replied
  */
 record RosterReport(boolean informed, boolean uninterrupted, Set<String> present, List<HubNode> missing,
 		List<String> lostSinceSync, List<HubNode> terminatedSinceSync, Set<String> presentAtSync, int largestAtSync,
@@ -96,6 +96,7 @@ record RosterReport(boolean informed, boolean uninterrupted, Set<String> present
 		writer.writeAll(this.terminatedSinceSync, RosterReport::writeNode);
 		writer.writeAll(this.presentAtSync, WireWriter::writeString).writeInt(this.largestAtSync);
 		writer.writeAll(this.attemptedViews, (to, view) -> to.writeAll(view, WireWriter::writeString));
+		this.stamp.writeTo(writer);
 	}
 
 	private static void writeNode(WireWriter writer, HubNode node) {
@@ -106,7 +107,7 @@ record RosterReport(boolean informed, boolean uninterrupted, Set<String> present
 		return new RosterReport(reader.readBoolean(), reader.readBoolean(), readView(reader),
 				reader.readAll(RosterReport::readNode), reader.readAll(WireFields::readName),
 				reader.readAll(RosterReport::readNode), readView(reader), WireFields.readNumber(reader),
-				reader.readAll(RosterReport::readView), ListStamp.NONE);
+				reader.readAll(RosterReport::readView), ListStamp.readFrom(reader));
 	}
 
 	static Set<String> readView(WireReader reader) {

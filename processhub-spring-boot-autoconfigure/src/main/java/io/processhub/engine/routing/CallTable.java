@@ -125,8 +125,7 @@ public final class CallTable {
 		if (failure instanceof ProcessCallException thrown && frame.body().remaining() > 0) {
 			replied(call, new SerializedReply(frame.body().readBytes(), thrown));
 		}
-		else if (failure instanceof ProcessNotFoundException && frame.body().remaining() > 0
-				&& frame.body().readBoolean()) {
+		else if (failure instanceof ProcessNotFoundException && frame.body().readBoolean()) {
 			// The handler has thrown the exception, so the called process is not missing
 			call.failWithoutRetry(failure);
 		}

@@ -15,6 +15,7 @@ import io.processhub.ProcessHubException;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
 import io.processhub.ProcessUnavailableException;
+import io.processhub.cluster.ProtocolVersion;
 import io.processhub.directory.Labels;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.placement.UnreadableStates;
@@ -110,9 +111,8 @@ public final class DeliveryErrors {
 
 	public ProcessHubException incompatibleProtocol(String id, String nodeId) {
 		return new ProcessUnavailableException(this.context.hubId(), id,
-				("Process '%s' in hub '%s' is on node %s, which uses another version of the message protocol. Run the "
-						+ "same version of ProcessHub on all nodes")
-					.formatted(id, this.context.hubId(), this.nodes.node(nodeId)));
+				ProtocolVersion.describeMismatch("Node %s, which has the process '%s' of hub '%s',"
+					.formatted(this.nodes.node(nodeId), id, this.context.hubId())));
 	}
 
 	ProcessHubException permanentlyFailed(ProcessRecord record) {

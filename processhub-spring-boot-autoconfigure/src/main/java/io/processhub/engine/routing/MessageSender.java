@@ -17,11 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
-import io.processhub.ProcessUnavailableException;
 import io.processhub.client.DefaultProcessReference;
 import io.processhub.client.ProcessAddress;
 import io.processhub.engine.events.Observer;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.journal.JournalHeaders;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubActivity;
@@ -84,13 +82,6 @@ public final class MessageSender {
 
 	String hub() {
 		return this.calls.hubId();
-	}
-
-	/**
-	 * Return the {@link Protocol} version that all recipients support.
-	 */
-	public int protocol() {
-		return this.router.protocol();
 	}
 
 	public ProcessReference reference(String id) {
@@ -158,11 +149,6 @@ public final class MessageSender {
 			Object message, @Nullable Class<?> replyType, Duration timeout) {
 
 		Object content = (message instanceof KeyedCall keyed) ? keyed.message() : message;
-		if (content != message && this.router.protocol() < Protocol.KEYED_CALLS) {
-			return CompletableFuture.failedFuture(new ProcessUnavailableException(hub(), id,
-					"Process '%s' cannot be called with an idempotency key while hub '%s' has nodes of an older version of ProcessHub. Retry when all nodes have been upgraded"
-						.formatted(id, hub())));
-		}
 		PendingCall call = new PendingCall(this.calls, this.router, id, replica, creation, content, context(),
 				replyType, timeout, this.supervisor.callers().beginCall());
 		if (message instanceof KeyedCall keyed) {

@@ -440,10 +440,6 @@ public final class Router {
 			.failed(this.context.now(), timeout ? Histogram.Failure.TIMEOUT : Histogram.Failure.REJECTION);
 	}
 
-	int protocol() {
-		return this.nodes.cluster().protocol();
-	}
-
 	void sendCall(PendingCall call, String member) {
 		byte[] message;
 		this.table.track(call);

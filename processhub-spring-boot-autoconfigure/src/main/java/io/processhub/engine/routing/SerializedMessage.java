@@ -102,51 +102,31 @@ final class SerializedMessage extends ForwardableMessage {
 		// Keep the caller's timeout only if it is known exactly. Use 0 (unknown) for a
 		// one-way message, and for a timeout that was too long for the frame
 		message.timeout = (message.isCall() && Frame.isExact(timeout)) ? timeout.toNanos() : 0;
-		if (reader.remaining() > 0 && reader.readBoolean()) {
+		if (reader.readBoolean()) {
 			message.markRetried();
 		}
-		if (reader.remaining() > 0) {
-			int unsettled = reader.readInt();
-			message.settledBelow = (unsettled != Integer.MAX_VALUE) ? correlation - unsettled : Long.MIN_VALUE;
-		}
-		if (reader.remaining() > 0) {
-			message.context = SenderContext.read(reader.readBytes());
-		}
-		if (reader.remaining() > 0) {
-			message.callers = reader.readInt();
-		}
-		message.startLeftToCaller = reader.remaining() > 0 && reader.readBoolean();
-		message.senderSpec = (reader.remaining() > 0) ? reader.readOptionalBytes() : null;
+		int unsettled = reader.readInt();
+		message.settledBelow = (unsettled != Integer.MAX_VALUE) ? correlation - unsettled : Long.MIN_VALUE;
+		message.context = SenderContext.read(reader.readBytes());
+		message.callers = reader.readInt();
+		message.startLeftToCaller = reader.readBoolean();
+		message.senderSpec = reader.readOptionalBytes();
 		return message;
 	}
 
 	static byte[] write(RoutedMessage message, int hops, long millis, String origin, byte[] payload, long correlation) {
 		WireWriter writer = Frame.begin(MessageKind.DELIVER, correlation,
-				message.processId().length() + payload.length + 52);
+				message.processId().length() + payload.length + 60);
 		writer.writeString(message.processId()).writeInt(message.replica() + 1).writeByte(hops);
 		writer.writeLong(millis).writeString(origin).writeBytes(payload);
 		TraceFields.write(writer, message.trace());
-		// The remaining fields are optional. An older node ignores the trailing fields
-		// that it does not know
-		byte[] context = message.serializedContext();
 		long unsettled = correlation - message.settledBelow();
 		boolean known = message.isCall() && unsettled >= 0 && unsettled < Integer.MAX_VALUE;
 		boolean startLeftToCaller = message.isCall() && !message.startsOnDemand();
 		byte[] spec = (message instanceof SerializedMessage serialized) ? serialized.specToSend() : null;
-		boolean withStart = startLeftToCaller || spec != null;
-		boolean withContext = context.length > 0 || message.callers() != 0 || withStart;
-		if (known || withContext) {
-			writer.writeBoolean(message.isRetried()).writeInt(known ? (int) unsettled : Integer.MAX_VALUE);
-		}
-		else if (message.isRetried()) {
-			writer.writeBoolean(true);
-		}
-		if (withContext) {
-			writer.writeBytes(context).writeInt(message.callers());
-		}
-		if (withStart) {
-			writer.writeBoolean(startLeftToCaller).writeOptionalBytes(spec);
-		}
+		writer.writeBoolean(message.isRetried()).writeInt(known ? (int) unsettled : Integer.MAX_VALUE);
+		writer.writeBytes(message.serializedContext()).writeInt(message.callers());
+		writer.writeBoolean(startLeftToCaller).writeOptionalBytes(spec);
 		return writer.toByteArray();
 	}
 
@@ -341,10 +321,10 @@ final class SerializedMessage extends ForwardableMessage {
 	private PreparedReply prepareFailure(ProcessHubException failure, boolean handled) {
 		WireWriter writer = Frame.begin(MessageKind.REPLY, this.correlation, 256).writeBoolean(false);
 		FailureCode.write(failure, this.remoteSender::toSentException, writer);
-		if (handled && failure.getClass() == ProcessNotFoundException.class) {
-			// Mark the exception as thrown by the handler, so that the caller does not
-			// start the process and send the call again. An older node ignores the flag
-			writer.writeBoolean(true);
+		if (failure.getClass() == ProcessNotFoundException.class) {
+			// If the handler has thrown the exception, the caller must not start the
+			// process and send the call again
+			writer.writeBoolean(handled);
 		}
 		return new PreparedReply(null, () -> {
 			ended();

@@ -55,16 +55,13 @@ public final class ProcessExpiry {
 
 	private final Predicate<String> hasMessages;
 
-	private final Predicate<OpenRequest> orphaned;
-
 	public ProcessExpiry(HubContext context, Nodes nodes, NodeReadiness readiness, StoreRequests store,
-			Predicate<String> hasMessages, Predicate<OpenRequest> orphaned) {
+			Predicate<String> hasMessages) {
 		this.context = context;
 		this.nodes = nodes;
 		this.readiness = readiness;
 		this.store = store;
 		this.hasMessages = hasMessages;
-		this.orphaned = orphaned;
 	}
 
 	public void start() {
@@ -138,12 +135,11 @@ public final class ProcessExpiry {
 	}
 
 	/**
-	 * Return whether a process has reminders, messages, or requests that can still have
-	 * an outcome.
+	 * Return whether a process has reminders, messages, or open requests.
 	 */
 	private boolean hasWork(ProcessStore store, String id) {
 		Reminders reminders = readReminders(id, store.state(this.context.hubId(), id));
-		return reminders == null || !reminders.hasOnlyRequests(this.orphaned) || this.hasMessages.test(id);
+		return reminders == null || !reminders.hasOnlyResult() || this.hasMessages.test(id);
 	}
 
 	private @Nullable Reminders readReminders(String id, StoredState state) {

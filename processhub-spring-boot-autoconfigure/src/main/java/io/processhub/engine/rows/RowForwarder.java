@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import io.processhub.ProcessError;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
@@ -75,8 +74,7 @@ public final class RowForwarder {
 			.members()
 			.entrySet()
 			.stream()
-			.filter((node) -> this.nodes.stores(node.getKey(), record.spec().type())
-					&& this.nodes.protocolOf(node.getKey()) >= Protocol.FORWARDED_WRITES)
+			.filter((node) -> this.nodes.stores(node.getKey(), record.spec().type()))
 			.sorted(Comparator.comparing((node) -> !node.getKey().equals(record.node())))
 			.map(Map.Entry::getValue)
 			.toList();

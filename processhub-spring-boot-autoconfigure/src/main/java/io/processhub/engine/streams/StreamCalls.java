@@ -69,8 +69,7 @@ public final class StreamCalls {
 			return CompletableFuture.failedStage(this.context.noQuorumException(request.processId()));
 		}
 		// Refresh the registry first, through isActive(). With a stale record, the call
-		// would go to the previous node of the process. A node of an earlier release
-		// would then start the process on demand even if it was stopped
+		// would go to the previous node of the process
 		return isActive(request).thenComposeAsync((active) -> ifRunning(request, call), this.executor)
 			.exceptionallyCompose((failure) -> isGone(request, FailureCode.unwrap(failure))
 					? ifPassivated(request, call, failure) : CompletableFuture.failedStage(failure));

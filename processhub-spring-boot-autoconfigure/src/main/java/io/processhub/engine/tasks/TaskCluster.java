@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.view.Cluster;
@@ -24,27 +23,15 @@ import io.processhub.supervisor.definition.TaskType;
  */
 public record TaskCluster(Nodes nodes, Requests requests, Registry registry, NodeReadiness readiness) {
 
-	/**
-	 * Return whether all nodes support grants. An older node that took over a queue would
-	 * not know about the attempts on other nodes.
-	 */
-	boolean supportsGrants() {
-		return this.nodes.cluster().protocol() >= Protocol.TASK_GRANTS;
-	}
-
 	int nodeCount() {
 		return this.nodes.cluster().view().nodes().size();
 	}
 
-	boolean isOlderRelease(String node) {
-		return !supportsGrants() && this.nodes.protocolOf(node) < Protocol.TASK_GRANTS;
-	}
-
 	/**
-	 * Return the ids of the other nodes that understand grants and pauses.
+	 * Return the ids of the other nodes.
 	 */
 	List<String> peers() {
-		return this.nodes.cluster().others().stream().map(HubNode::id).filter((node) -> !isOlderRelease(node)).toList();
+		return this.nodes.cluster().others().stream().map(HubNode::id).toList();
 	}
 
 	/**
@@ -52,13 +39,12 @@ public record TaskCluster(Nodes nodes, Requests requests, Registry registry, Nod
 	 */
 	List<String> candidates(TaskType type) {
 		Cluster cluster = this.nodes.cluster();
-		return !supportsGrants() ? List.of()
-				: cluster.view()
-					.targets()
-					.stream()
-					.filter((node) -> !cluster.isHere(node) && cluster.knows(node, type.typeName()))
-					.map(HubNode::id)
-					.toList();
+		return cluster.view()
+			.targets()
+			.stream()
+			.filter((node) -> !cluster.isHere(node) && cluster.knows(node, type.typeName()))
+			.map(HubNode::id)
+			.toList();
 	}
 
 	/**

@@ -182,16 +182,8 @@ public final class TaskDispatcher {
 		if (before != null && after.node().equals(context.node().id())) {
 			context.later(START_DELAY, () -> queues.onTasksWaiting(after.id()));
 		}
-		else if (this.cluster.supportsGrants()) {
-			context.background().execute(() -> queues.locked(() -> queues.worker.announce(after.id(), after.node())));
-		}
 		else {
-			context.background().execute(() -> {
-				// An older node starts the same tasks again without a survey
-				if (this.cluster.isOlderRelease(after.node())) {
-					queues.locked(() -> queues.worker.interrupt(after.id()));
-				}
-			});
+			context.background().execute(() -> queues.locked(() -> queues.worker.announce(after.id(), after.node())));
 		}
 	}
 

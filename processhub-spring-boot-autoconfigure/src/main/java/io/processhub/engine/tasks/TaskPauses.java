@@ -90,9 +90,6 @@ public final class TaskPauses {
 	 */
 	public CompletionStage<Void> setPaused(String name, boolean paused) {
 		List<String> all = namesOf(name);
-		Assert.state(!paused || this.cluster.supportsGrants(),
-				() -> "The task '%s' cannot be paused while hub '%s' has nodes of an older release; finish the upgrade first"
-					.formatted(name, this.context.hubId()));
 		CompletionStage<Boolean> stored = this.table.queryForCaller((store, hub) -> all.stream()
 			.allMatch((each) -> this.table.workflows().setTaskPaused(hub, each, paused)));
 		// A write that has failed may still have been committed

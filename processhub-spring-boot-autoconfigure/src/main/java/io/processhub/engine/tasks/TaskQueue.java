@@ -123,12 +123,11 @@ final class TaskQueue {
 	}
 
 	/**
-	 * Return whether a move or a stop of the process must wait for the attempts, because
-	 * its successor might not survey them.
+	 * Return whether a stop of the process must wait for the attempts, because no
+	 * successor will survey them.
 	 */
 	private boolean mustAwaitAttempts() {
-		return this.hold != null && !this.hold.isLost() && hasAttempts()
-				&& (this.hold.isStopped() || !this.owner.cluster.supportsGrants());
+		return this.hold != null && !this.hold.isLost() && hasAttempts() && this.hold.isStopped();
 	}
 
 	/**

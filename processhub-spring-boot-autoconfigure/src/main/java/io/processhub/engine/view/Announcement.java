@@ -5,16 +5,14 @@
 
 package io.processhub.engine.view;
 
-import org.jspecify.annotations.Nullable;
-
-import io.processhub.engine.protocol.Frame;
-import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
+import io.processhub.cluster.ProtocolVersion;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
 /**
- * The announcement that a node sends to the other nodes.
+ * The announcement that a node sends to the other nodes. The record, the history and the
+ * {@link ProtocolVersion} have the same format in every version of the protocol, so that
+ * nodes of different versions recognize each other.
  *
  * @param record the node and its status
  * @param history the cluster history that the node has recorded for the quorum
@@ -23,60 +21,25 @@ import io.processhub.wire.WireWriter;
 public record Announcement(NodeRecord record, Quorum.Snapshot history) {
 
 	/**
-	 * The protocol version that is announced to a node with a retired version. That node
-	 * would accept any higher version than its own, and migrate processes to this node.
+	 * The announced version is negated, because a node with version 10 accepts every
+	 * higher number, but refuses to start beside a negative one.
 	 */
-	private static final int REFUSAL = 0;
-
-	/**
-	 * The protocol version of the first release, which announces none.
-	 */
-	private static final int FIRST_PROTOCOL = 1;
-
-	/**
-	 * Return a copy that makes the receiver treat this node as incompatible.
-	 */
-	Announcement toRefusal() {
-		return new Announcement(this.record.withProtocol(REFUSAL, false, NodeTraits.NONE), this.history);
-	}
+	private static final int VERSION = -ProtocolVersion.CURRENT;
 
 	public void writeTo(WireWriter writer) {
 		this.record.writeTo(writer);
 		this.history.writeTo(writer);
-		writer.writeInt(this.record.protocol()).writeBoolean(this.record.drained());
+		writer.writeInt(VERSION).writeBoolean(this.record.drained());
 		this.record.traits().writeTo(writer);
 	}
 
 	public static Announcement readFrom(WireReader reader) {
 		NodeRecord record = NodeRecord.readFrom(reader);
 		Quorum.Snapshot history = Quorum.Snapshot.readFrom(reader);
-		int protocol = (reader.remaining() > 0) ? reader.readInt() : FIRST_PROTOCOL;
-		if (protocol == REFUSAL) {
-			return new Announcement(record.foreign(), history);
+		if (reader.readInt() != VERSION) {
+			return new Announcement(record.foreign(), Quorum.Snapshot.EMPTY);
 		}
-		return new Announcement(
-				(protocol < Protocol.OLDEST) ? record.foreign().withProtocol(protocol, false, NodeTraits.NONE)
-						: record.withProtocol(protocol, reader.readBoolean(), NodeTraits.readFrom(reader)),
-				history);
-	}
-
-	/**
-	 * Read the version-independent fields of an announcement that uses a different
-	 * message format.
-	 * @return the announcement, or {@code null} if the message is not an announcement or
-	 * uses this node's format
-	 */
-	public static @Nullable Announcement readForeign(byte[] message) {
-		WireReader reader = new WireReader(message);
-		if (reader.readByte() == Frame.VERSION || reader.readByte() != MessageKind.ANNOUNCE.ordinal()) {
-			return null;
-		}
-		reader.readLong();
-		return readForeign(reader);
-	}
-
-	private static Announcement readForeign(WireReader reader) {
-		return new Announcement(NodeRecord.readForeign(reader), Quorum.Snapshot.EMPTY);
+		return new Announcement(record.withDetails(reader.readBoolean(), NodeTraits.readFrom(reader)), history);
 	}
 
 }

@@ -40,7 +40,6 @@ import io.processhub.supervisor.definition.ProcessType;
  * overdue, so that they do not count towards the quorum
  * @param types the process types that each target can run, by node id; empty if every
  * node can run exactly the types that are declared on this node
- * @param protocol the highest protocol version that all nodes support
  * @param sharedSettings the settings that are known to be the same on all nodes
  * @param topology the zones and labels of the nodes
  * @param replication the process types whose state the nodes replicate
@@ -48,25 +47,22 @@ import io.processhub.supervisor.definition.ProcessType;
  * Until then, the node keeps the quorum that it had, but takes over no processes
  */
 public record Cluster(HubView view, Placement placement, int replicas, boolean quorum, Map<String, String> members,
-		Map<String, HubNode> foreign, boolean complete, int silent, Map<String, Set<String>> types, int protocol,
+		Map<String, HubNode> foreign, boolean complete, int silent, Map<String, Set<String>> types,
 		SharedSettings sharedSettings, Topology topology, ReplicatedTypes replication, boolean undecided) {
 
 	Cluster with(boolean quorum, int silent) {
 		return new Cluster(this.view, this.placement, this.replicas, quorum, this.members, this.foreign, this.complete,
-				silent, this.types, this.protocol, this.sharedSettings, this.topology, this.replication,
-				this.undecided);
+				silent, this.types, this.sharedSettings, this.topology, this.replication, this.undecided);
 	}
 
 	Cluster withQuorum(boolean quorum, boolean undecided) {
 		return new Cluster(this.view, this.placement, this.replicas, quorum, this.members, this.foreign, this.complete,
-				this.silent, this.types, this.protocol, this.sharedSettings, this.topology, this.replication,
-				undecided);
+				this.silent, this.types, this.sharedSettings, this.topology, this.replication, undecided);
 	}
 
 	public Cluster with(Placement placement) {
 		return new Cluster(this.view, placement, this.replicas, this.quorum, this.members, this.foreign, this.complete,
-				this.silent, this.types, this.protocol, this.sharedSettings, this.topology, this.replication,
-				this.undecided);
+				this.silent, this.types, this.sharedSettings, this.topology, this.replication, this.undecided);
 	}
 
 	/**

@@ -10,8 +10,7 @@ import java.util.List;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
-import io.processhub.engine.protocol.Frame;
-import io.processhub.engine.protocol.Protocol;
+import io.processhub.cluster.ProtocolVersion;
 import io.processhub.engine.view.NodeRecord.Status;
 
 /**
@@ -34,21 +33,9 @@ final class NodeComparison {
 			return;
 		}
 		String node = "%s at %s".formatted(record.node(), address);
-		if (record.hasRetiredProtocol()) {
-			logger.warn(describeRetired(hub, record, address));
-			return;
-		}
 		if (record.isForeign()) {
-			logger.warn(("Node %s of hub '%s' uses another version of the message protocol than this node (version "
-					+ "%d): the two do not take over each other's processes, and calls between them fail. Run the same "
-					+ "version of ProcessHub on all nodes")
-				.formatted(node, hub, Frame.VERSION));
+			logger.warn(describeForeign(hub, record, address));
 			return;
-		}
-		if (record.protocol() < Protocol.NEWEST) {
-			logger.info(("Node %s of hub '%s' runs an earlier release of ProcessHub: until it is replaced, all nodes "
-					+ "behave like that release")
-				.formatted(node, hub));
 		}
 		List<String> differences = self.sharedSettings().differences(record.sharedSettings());
 		if (!differences.isEmpty()) {
@@ -60,12 +47,10 @@ final class NodeComparison {
 	}
 
 	/**
-	 * Explain to users that the release of another node is too old, and name the remedy.
+	 * Explain to users that a node has another protocol version, and name the remedy.
 	 */
-	static String describeRetired(String hub, NodeRecord record, String address) {
-		return ("Node %s at %s of hub '%s' uses another version of the message protocol, because its release of "
-				+ "ProcessHub is too old to work with this node. Upgrade all older nodes to release %s first, or stop them")
-			.formatted(record.node(), address, hub, Protocol.OLDEST_RELEASE);
+	static String describeForeign(String hub, NodeRecord record, String address) {
+		return ProtocolVersion.describeMismatch("Node %s at %s of hub '%s'".formatted(record.node(), address, hub));
 	}
 
 }

@@ -10,7 +10,6 @@ import java.util.Set;
 
 import io.processhub.HubNode;
 import io.processhub.directory.WireFields;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.wire.WireReader;
 import io.processhub.wire.WireWriter;
 
@@ -24,29 +23,27 @@ import io.processhub.wire.WireWriter;
  * @param types the names of the process types that the node can run: they are declared
  * there, and the node has the labels that they require
  * @param sharedSettings the settings that should be the same on all nodes
- * @param protocol the newest protocol version that the node supports
  * @param drained whether a user has drained the node, so that it accepts no processes but
  * stays in the cluster
  * @param traits the zone and the labels of the node
  */
 public record NodeRecord(HubNode node, Status status, long version, Set<String> types, SharedSettings sharedSettings,
-		int protocol, boolean drained, NodeTraits traits) {
+		boolean drained, NodeTraits traits) {
 
 	private static final Status[] SENT = { Status.JOINING, Status.UP, Status.LEAVING, Status.DOWN };
 
 	NodeRecord with(Status status) {
-		return new NodeRecord(this.node, status, this.version + 1, this.types, this.sharedSettings, this.protocol,
-				false, this.traits);
+		return new NodeRecord(this.node, status, this.version + 1, this.types, this.sharedSettings, false, this.traits);
 	}
 
 	NodeRecord withTraits(NodeTraits traits) {
-		return new NodeRecord(this.node, this.status, this.version + 1, this.types, this.sharedSettings, this.protocol,
-				this.drained, traits);
+		return new NodeRecord(this.node, this.status, this.version + 1, this.types, this.sharedSettings, this.drained,
+				traits);
 	}
 
 	NodeRecord withDrained(boolean drained) {
-		return new NodeRecord(this.node, this.status, this.version, this.types, this.sharedSettings, this.protocol,
-				drained, this.traits);
+		return new NodeRecord(this.node, this.status, this.version, this.types, this.sharedSettings, drained,
+				this.traits);
 	}
 
 	/**
@@ -54,8 +51,8 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	 */
 	NodeRecord foreign() {
 		Status status = (this.status == Status.DOWN) ? Status.DOWN : Status.FOREIGN;
-		return new NodeRecord(this.node, status, this.version, Set.of(), new SharedSettings(Map.of()), Protocol.OLDEST,
-				false, NodeTraits.NONE);
+		return new NodeRecord(this.node, status, this.version, Set.of(), new SharedSettings(Map.of()), false,
+				NodeTraits.NONE);
 	}
 
 	/**
@@ -63,13 +60,6 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 	 */
 	boolean isForeign() {
 		return this.status == Status.FOREIGN;
-	}
-
-	/**
-	 * Return whether the node is incompatible because its release is too old.
-	 */
-	boolean hasRetiredProtocol() {
-		return isForeign() && this.protocol < Protocol.OLDEST;
 	}
 
 	/**
@@ -87,27 +77,15 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 		this.sharedSettings.writeTo(writer);
 	}
 
-	NodeRecord withProtocol(int protocol, boolean drained, NodeTraits traits) {
-		return new NodeRecord(this.node, this.status, this.version, this.types, this.sharedSettings, protocol, drained,
-				traits);
+	NodeRecord withDetails(boolean drained, NodeTraits traits) {
+		return new NodeRecord(this.node, this.status, this.version, this.types, this.sharedSettings, drained, traits);
 	}
 
 	public static NodeRecord readFrom(WireReader reader) {
 		HubNode node = new HubNode(WireFields.readName(reader), WireFields.readName(reader));
 		return new NodeRecord(node, reader.readEnum(SENT), reader.readLong(),
-				Set.copyOf(reader.readAll(WireReader::readString)), SharedSettings.readFrom(reader), Protocol.OLDEST,
-				false, NodeTraits.NONE);
-	}
-
-	/**
-	 * Read the record of a node that uses a different message format. Only the id, name,
-	 * status and record version are read, because they come first in every format.
-	 */
-	static NodeRecord readForeign(WireReader reader) {
-		HubNode node = new HubNode(WireFields.readName(reader), WireFields.readName(reader));
-		return new NodeRecord(node, reader.readEnum(SENT), reader.readLong(), Set.of(), new SharedSettings(Map.of()),
-				Protocol.OLDEST, false, NodeTraits.NONE)
-			.foreign();
+				Set.copyOf(reader.readAll(WireReader::readString)), SharedSettings.readFrom(reader), false,
+				NodeTraits.NONE);
 	}
 
 	/**
@@ -136,8 +114,8 @@ public record NodeRecord(HubNode node, Status status, long version, Set<String> 
 		DOWN,
 
 		/**
-		 * The node may run processes, but its message format or release is incompatible
-		 * with this node. This status is only assigned locally and never sent.
+		 * The node may run processes, but has another protocol version than this node.
+		 * This status is only assigned locally and never sent.
 		 */
 		FOREIGN
 

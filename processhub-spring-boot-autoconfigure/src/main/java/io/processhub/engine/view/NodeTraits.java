@@ -54,11 +54,8 @@ public record NodeTraits(@Nullable String zone, Map<String, String> labels, List
 	}
 
 	static NodeTraits readFrom(WireReader reader) {
-		if (reader.remaining() == 0) {
-			return NONE;
-		}
 		return new NodeTraits(reader.readOptionalString(), reader.readStrings(),
-				(reader.remaining() > 0) ? reader.readAll(WireReader::readString) : List.of());
+				reader.readAll(WireReader::readString));
 	}
 
 }

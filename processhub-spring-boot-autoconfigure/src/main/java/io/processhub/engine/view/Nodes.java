@@ -29,7 +29,6 @@ import io.processhub.HubNode;
 import io.processhub.ProcessHubException;
 import io.processhub.cluster.Membership;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.NodeRecord.Status;
@@ -185,13 +184,11 @@ public final class Nodes {
 		// Use the clock as the initial version, so that it supersedes the announcements
 		// of an earlier run of the hub on this member
 		this.self = new NodeRecord(local, Status.JOINING, context.now(), types,
-				partitionTolerance.usesMemberList() ? sharedSettings.withMemberList() : sharedSettings, Protocol.NEWEST,
-				false, traits);
+				partitionTolerance.usesMemberList() ? sharedSettings.withMemberList() : sharedSettings, false, traits);
 		HubView view = new HubView(0, local, List.of(local), List.of());
 		this.cluster = new Cluster(view, distribution.placement(view), 1, false,
-				Map.of(local.id(), this.membership.local()), Map.of(), false, 0, Map.of(), Protocol.OLDEST,
-				SharedSettings.NONE, new Topology(Map.of(local.id(), traits), List.of(), context.types()),
-				ReplicatedTypes.NONE, false);
+				Map.of(local.id(), this.membership.local()), Map.of(), false, 0, Map.of(), SharedSettings.NONE,
+				new Topology(Map.of(local.id(), traits), List.of(), context.types()), ReplicatedTypes.NONE, false);
 		this.nodesById = Map.of(local.id(), local);
 		this.memberOfHistory = membership.local();
 	}
@@ -214,21 +211,13 @@ public final class Nodes {
 	}
 
 	/**
-	 * Return the announcement of this node for a member.
+	 * Fail if the hub has a node with another protocol version.
 	 */
-	public synchronized Announcement announcementFor(String member) {
-		NodeRecord record = this.known.get(member);
-		return (record != null && record.hasRetiredProtocol()) ? self().toRefusal() : self();
-	}
-
-	/**
-	 * Fail if the hub has a node whose release is too old to work with this node.
-	 */
-	public synchronized void requireSupportedReleases() {
+	public synchronized void requireSameProtocol() {
 		this.known.forEach((member, record) -> {
-			if (record.hasRetiredProtocol()) {
+			if (record.isForeign()) {
 				throw new ProcessHubException(this.hub, null,
-						NodeComparison.describeRetired(this.hub, record, this.membership.address(member)));
+						NodeComparison.describeForeign(this.hub, record, this.membership.address(member)));
 			}
 		});
 	}
@@ -236,14 +225,6 @@ public final class Nodes {
 	public HubNode node(String nodeId) {
 		HubNode node = this.nodesById.get(nodeId);
 		return (node != null) ? node : new HubNode(nodeId, nodeId);
-	}
-
-	/**
-	 * Return the newest protocol version of a node, or that of this node if the node is
-	 * not present.
-	 */
-	public synchronized int protocolOf(String nodeId) {
-		return this.known.getOrDefault(this.cluster.member(nodeId), this.self).protocol();
 	}
 
 	/**
@@ -447,7 +428,7 @@ public final class Nodes {
 		Announcement current;
 		NodeRecord before;
 		synchronized (this) {
-			current = announcementFor(member);
+			current = self();
 			before = this.known.get(member);
 		}
 		return this.requests.ask(member, MessageKind.ANNOUNCE, 64, REPLY_TIMEOUT, current::writeTo)

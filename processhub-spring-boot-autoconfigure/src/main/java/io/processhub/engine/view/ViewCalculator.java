@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 
 import io.processhub.HubNode;
-import io.processhub.engine.protocol.Protocol;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.HubView;
@@ -48,7 +47,6 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 		Set<Set<String>> kinds = new HashSet<>();
 		kinds.add(this.localTypes.keySet());
 		Map<String, NodeTraits> traits = new HashMap<>();
-		int protocol = Protocol.NEWEST;
 		SharedSettings common = self.sharedSettings();
 		for (Map.Entry<String, NodeRecord> member : records.entrySet()) {
 			NodeRecord record = member.getValue();
@@ -62,7 +60,6 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 			// Include the nodes that accept no processes in the comparison of types,
 			// because a leaving node may still run processes that no other node can run
 			kinds.add(record.types());
-			protocol = Math.min(protocol, record.protocol());
 			common = common.common(record.sharedSettings(), record.types());
 			if (record.status() == Status.UP && self.sharedSettings().placesLike(record.sharedSettings())) {
 				targets.add(record.node());
@@ -83,13 +80,13 @@ record ViewCalculator(DistributionStrategy distribution, RedundancyStrategy redu
 		if (nodes.equals(last.nodes()) && targets.equals(last.targets())
 				&& before.topology().hasSameStoreAccess(traits)) {
 			return new Cluster(last, before.placement(), before.replicas(), false, memberOf, foreign, complete, 0,
-					before.types(), protocol, common, before.topology(),
-					before.replication().next(compatible, before.replicas()), false);
+					before.types(), common, before.topology(), before.replication().next(compatible, before.replicas()),
+					false);
 		}
 		HubView view = new HubView(last.version() + 1, self.node(), nodes, targets);
 		int replicas = this.redundancy.replicas(view);
 		return new Cluster(view, this.distribution.placement(view), replicas, false, memberOf, foreign, complete, 0,
-				(kinds.size() > 1) ? types : Map.of(), protocol, common, new Topology(traits, targets, this.localTypes),
+				(kinds.size() > 1) ? types : Map.of(), common, new Topology(traits, targets, this.localTypes),
 				before.replication().next(compatible, replicas), false);
 	}
 

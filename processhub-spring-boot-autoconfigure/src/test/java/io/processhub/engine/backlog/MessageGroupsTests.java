@@ -185,7 +185,7 @@ class MessageGroupsTests {
 
 	private Map<String, Object> report() {
 		NodeReport node = new NodeReport(this.statistics.window(), 0, 0, 1, Duration.ZERO, 0,
-				new ProcessLoad(List.of(), List.of(), List.of()), this.statistics.histories());
+				new ProcessLoad(List.of(), List.of(), List.of()), this.statistics.histories(), List.of(), List.of());
 		Backlog backlog = this.groups.count(Duration.ZERO).toCompletableFuture().join();
 		return ReportJson
 			.of(new HubReport(true, 0, List.of(new HubReport.Node("one", HubReport.Status.UP, node)), backlog));

@@ -15,8 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.Slots;
-import io.processhub.wire.WireReader;
-import io.processhub.wire.WireWriter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,16 +95,6 @@ class RegisterEpochTests extends AbstractRegisterTests {
 		this.cluster.advance(6000);
 		assertThat(this.c.holders()).containsExactlyInAnyOrder(this.b, this.c);
 		assertThat(this.c.register().holders().epoch()).isEqualTo(EPOCH);
-	}
-
-	@Test
-	void holderSetOfAnOlderReleaseHasNoEpoch() {
-		WireWriter reply = new WireWriter(64).writeAll(List.of(this.a.register().holders()), (to, set) -> {
-			set.writeTo(to.writeBoolean(true).writeLong(set.term()).writeBoolean(true));
-			to.writeBoolean(false);
-		});
-		assertThat(RegisterReply.readAll(new WireReader(reply.toByteArray()))).singleElement()
-			.satisfies((each) -> assertThat(each.holders().epoch()).isZero());
 	}
 
 	private static CompletableFuture<ListInstance> activate(RegisterNode node, long epoch) {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mockito.Mockito;
@@ -65,13 +64,6 @@ class RespondersTests {
 	void holderSetMayBeBypassedUnlessAMajorityHasAcceptedIt(String acceptors, boolean result) {
 		Responders responders = responders(ids("abcde"), Set.of(), Set.of(), ids("abcde"), Set.of());
 		assertThat(responders.mayBeBypassed(ids(acceptors), nodes(2))).isEqualTo(result);
-	}
-
-	@Test
-	void acceptanceOfAnOlderReleaseCountsWithoutAReport() {
-		Responders responders = responders(ids("ab"), Set.of(), Set.of(), ids("ab"), Set.of());
-		RegisterChannels.Response response = new RegisterChannels.Response(RegisterReply.of(true, 1), null);
-		assertThat(responders.countableAcceptors("a", Map.of("b", response))).containsExactly("b");
 	}
 
 	private static Responders responders(Set<String> informed, Set<String> uninformed, Set<String> missing,

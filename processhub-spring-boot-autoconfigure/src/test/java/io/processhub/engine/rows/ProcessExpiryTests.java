@@ -121,8 +121,7 @@ class ProcessExpiryTests {
 		given(nodes.cluster().isFirstWithStoreOf(any())).willReturn(true);
 		HubContext context = new HubContext("hub", new HubNode("1", "m1"), Map.of("p", type), Duration.ZERO, scheduler,
 				Runnable::run, new Random(1));
-		new ProcessExpiry(context, nodes, mock(NodeReadiness.class, (call) -> true), requests(context), (id) -> false,
-				(request) -> false)
+		new ProcessExpiry(context, nodes, mock(NodeReadiness.class, (call) -> true), requests(context), (id) -> false)
 			.start();
 		this.time.advance(Duration.ofMinutes(2));
 	}

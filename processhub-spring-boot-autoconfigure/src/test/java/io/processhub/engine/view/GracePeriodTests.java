@@ -101,7 +101,7 @@ class GracePeriodTests {
 		SharedSettings settings = mock(SharedSettings.class);
 		given(settings.usesMemberList()).willReturn(true);
 		return new Cluster(new HubView(1, this.local, nodes, nodes), mock(), 1, false, Map.of(), Map.of(), true, 0,
-				Map.of(), 0, settings, mock(), mock(), false);
+				Map.of(), settings, mock(), mock(), false);
 	}
 
 }

@@ -28,8 +28,7 @@ import io.processhub.wire.WireWriter;
 
 /**
  * Exchanges the details for direct connections through Hazelcast. The request is an empty
- * batch for a special hub id. A member of an older version treats it as a batch for a hub
- * that it does not run, and returns no details.
+ * batch for a special hub id.
  */
 public final class MemberContacts implements Contacts {
 

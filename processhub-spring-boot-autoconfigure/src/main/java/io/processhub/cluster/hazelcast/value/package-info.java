@@ -12,8 +12,9 @@
  * types, so it is used only as a shorter encoding for objects that {@code CompactProof}
  * has shown it to preserve. Serializers that the application has configured are trusted.
  * <p>
- * Serialized values in the directory can outlive a deployment. The codec therefore reads
- * every form that an earlier release has written.
+ * Some serialized values are written to the database, such as the exception in the stored
+ * reply to a call. The codec therefore reads every form that an earlier release has
+ * written.
  * <p>
  * Compact needs the schema of a class on all members. A node waits up to 100 ms for that,
  * once per class, and writes objects field by field until the schema has been replicated
@@ -23,8 +24,7 @@
  * Jackson's Smile and CBOR are smaller and faster for long lists, but do not replace this
  * codec. They take twice as long for a small message. Without type information, they
  * refuse a field whose type is an interface, and turn a record in an {@code Object} field
- * into a map, which would break messages that work now. Nodes of the last release also
- * cannot read them, so this codec would have to stay for rolling upgrades.
+ * into a map, which would break messages that work now.
  * <p>
  * Stored state and {@code @ProcessState} fields do not use this codec. They are
  * serialized as JSON.
