@@ -245,7 +245,13 @@ public enum MessageKind {
 	 * Requests that the receiver remove stopped processes from the store; the reply has
 	 * the errors.
 	 */
-	REMOVE_ROWS;
+	REMOVE_ROWS,
+
+	/**
+	 * Requests that the receiver keep the rows of processes that {@code ensure} has
+	 * stopped; the reply has the errors.
+	 */
+	UNLIST_ROWS;
 
 	private static final MessageKind[] KINDS = values();
 
