@@ -251,7 +251,13 @@ public enum MessageKind {
 	 * Requests that the receiver keep the rows of processes that {@code ensure} has
 	 * stopped; the reply has the errors.
 	 */
-	UNLIST_ROWS;
+	UNLIST_ROWS,
+
+	/**
+	 * Requests that a process on the receiver be restarted with its current spec; the
+	 * reply has the outcome.
+	 */
+	RESTART;
 
 	private static final MessageKind[] KINDS = values();
 
@@ -261,7 +267,8 @@ public enum MessageKind {
 	 */
 	public boolean waitsForRecovery() {
 		return switch (this) {
-			case START, STOP, RUN, ADOPT, REBALANCE, PREPARE, HANDOVER, REPLACE, MOVE, DRAIN, AWAIT_RECOVERY -> true;
+			case START, STOP, RUN, ADOPT, REBALANCE, PREPARE, HANDOVER, REPLACE, MOVE, DRAIN, AWAIT_RECOVERY, RESTART ->
+				true;
 			default -> false;
 		};
 	}
