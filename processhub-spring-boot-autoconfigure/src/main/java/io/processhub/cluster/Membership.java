@@ -90,11 +90,4 @@ public interface Membership {
 	 */
 	Registration listen(Runnable listener);
 
-	/**
-	 * Return whether a network partition can separate the members.
-	 */
-	default boolean canBePartitioned() {
-		return true;
-	}
-
 }

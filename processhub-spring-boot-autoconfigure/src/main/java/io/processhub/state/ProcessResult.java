@@ -14,8 +14,7 @@ import org.springframework.util.StringUtils;
 
 /**
  * The result of a process. The result is persisted as a reminder that never fires, so it
- * is committed and rolled back with the state, and a node of release {@code 841127b0}
- * preserves it.
+ * is committed and rolled back with the state.
  *
  * @param failed whether the process has completed exceptionally
  * @param types the class name of the value, or the class names of the exception; empty if

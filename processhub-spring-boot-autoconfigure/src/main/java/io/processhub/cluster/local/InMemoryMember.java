@@ -86,11 +86,6 @@ public final class InMemoryMember implements Membership, Directory, Messaging, B
 	}
 
 	@Override
-	public boolean canBePartitioned() {
-		return false;
-	}
-
-	@Override
 	public List<String> members() {
 		return this.cluster.names();
 	}

@@ -25,9 +25,9 @@ import io.processhub.store.Replacement;
 /**
  * Shares the progress of bulk operations, the requests to stop them, and the ids that
  * summaries have counted between nodes. The entries have the form of replies to calls,
- * which every release ignores and deletes when they expire. This node also keeps its own
- * progress in memory, in case the store has failed or does not support such replies. The
- * methods block.
+ * which the store deletes when they expire. This node also keeps its own progress in
+ * memory, in case the store has failed or does not support such replies. The methods
+ * block.
  */
 final class BulkProgressStore implements Replacement {
 

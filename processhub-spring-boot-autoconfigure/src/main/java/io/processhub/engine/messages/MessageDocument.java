@@ -128,8 +128,7 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 	}
 
 	/**
-	 * Return the outcome of this cancelled request or watchdog, which release
-	 * {@code 841127b0} reads as an unknown outcome.
+	 * Return the outcome of this cancelled request or watchdog.
 	 */
 	MessageDocument toCancellation(String reason, boolean begun) {
 		return withParameter(CANCELLED_AFTER_BEGIN + begun).toOutcome(WorkflowHeader.Kind.FAILURE,

@@ -43,8 +43,7 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 
 	/**
 	 * Return a <em>watchdog</em>: a failure that is addressed to the recipient, which can
-	 * take it from its queue only when the handler has ended or its instance is gone. The
-	 * id matches no request, so a node of release {@code 841127b0} discards the message.
+	 * take it from its queue only when the handler has ended or its instance is gone.
 	 */
 	WorkflowHeader toWatchdog(Result result) {
 		return new WorkflowHeader(Kind.FAILURE, WATCHDOG_PREFIX + this.id, this.type, this.recipient, this.requester,

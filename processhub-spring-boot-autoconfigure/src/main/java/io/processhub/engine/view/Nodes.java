@@ -127,8 +127,6 @@ public final class Nodes {
 
 	private final Withdrawal withdrawal;
 
-	private final MissingQuorumWarning missingQuorum;
-
 	private final boolean demandsQuorum;
 
 	/**
@@ -173,7 +171,6 @@ public final class Nodes {
 		this.heartbeats = new Heartbeats(this.membership, requests);
 		this.withdrawal = new Withdrawal(this.hub, membership);
 		this.demandsQuorum = partitionTolerance.demandsQuorum();
-		this.missingQuorum = new MissingQuorumWarning(context, this.demandsQuorum || !membership.canBePartitioned());
 		this.announcementTimeout = membership.heartbeatTimeout().plus(membership.heartbeatInterval());
 		Set<String> types = context.types()
 			.values()
@@ -664,7 +661,6 @@ public final class Nodes {
 		if (this.demandsQuorum && !newMembers.isEmpty()) {
 			this.scheduler.schedule(this.announcementTimeout, this::refresh);
 		}
-		this.missingQuorum.clusterChanged(after);
 		this.listener.changed(before, after);
 		if (needed) {
 			announce();

@@ -118,8 +118,7 @@ final class RemovedRows {
 
 	/**
 	 * Set {@code WAKE_AT} and erase the spec in the rows of removed processes that lack
-	 * {@code WAKE_AT}. Nodes of the first release do neither when they remove a process,
-	 * and such nodes may still be running.
+	 * {@code WAKE_AT}. The first release stored such rows.
 	 * @return whether there were any such rows
 	 */
 	private boolean backfill(String hub) {

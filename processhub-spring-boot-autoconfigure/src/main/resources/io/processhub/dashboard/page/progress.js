@@ -87,7 +87,7 @@ export class BulkProgress {
 		const stop = row.appendChild(element("button", { type: "button", className: "stop", hidden: !this.#writable, onclick }, "Stop"));
 		while (row.isConnected) {
 			const progress = await read("bulk-operation", operation).then(JSON.parse).catch((error) => {
-				// A node of an earlier release also answers 404, so keep polling until the page is left
+				// Keep polling until the page is left
 				if (error.cause === 404) {
 					sessionStorage.removeItem(STORAGE_PREFIX + operation.id);
 				}
