@@ -68,7 +68,11 @@ import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterLoggerFactory;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterMember;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterRuntimeHints;
+import io.processhub.cluster.hazelcast.discovery.HazelcastClusterJoinException;
 import io.processhub.cluster.hazelcast.discovery.HazelcastClusterVersionException;
+import io.processhub.cluster.hazelcast.discovery.LocalProtocolCheck;
+import io.processhub.cluster.hazelcast.discovery.NodeTableCheck;
+import io.processhub.cluster.hazelcast.discovery.NodeTableDiscovery;
 import io.processhub.cluster.hazelcast.tls.HazelcastClusterTlsException;
 import io.processhub.cluster.tls.NodeTls;
 import io.processhub.context.HubConfigurationException;
@@ -154,7 +158,9 @@ class HubHazelcastConfiguration {
 			ConfigurableListableBeanFactory beanFactory, ProcessHubProperties properties) {
 		MemoryStoreCheck.check(properties, beanFactory);
 		// Validate the discovery even if beans are initialized lazily
-		beanFactory.getBeanProvider(NodeRegistration.class).getIfAvailable();
+		NodeRegistration registration = beanFactory.getBeanProvider(NodeRegistration.class).getIfAvailable();
+		DeploymentCheck deployment = new DeploymentCheck(properties, beanFactory);
+		deployment.checkConfiguration();
 		MemoryBudget memory = memoryBudget(properties.messages().memoryLimit());
 		boolean own = properties.cluster().ownInstance();
 		HazelcastInstance instance = own ? beanFactory.getBean(MEMBER, HazelcastInstance.class)
@@ -191,10 +197,19 @@ class HubHazelcastConfiguration {
 						+ "zone as the state: configure ZONE_AWARE there, or set '%s' to true")
 					.formatted(instance.getName(), OWN_INSTANCE));
 		}
+		deployment.checkCluster(HazelcastClusterMember.spansMachines(instance));
+		if (registration != null) {
+			beanFactory.registerDependentBean(JdbcDiscoveryConfiguration.REGISTRATION, ENGINES);
+			if (discoveryRegistration(beanFactory) == null) {
+				register(instance, registration, properties.nodeName());
+			}
+		}
+		logger.info(DeploymentSummary.of(properties, beanFactory));
 		ProcessStore processes = store.getIfAvailable();
 		DirectSettings direct = DirectConnections.create(properties.cluster(), tls, executors, scheduler, memory);
-		WarningSource loopback = LoopbackWarning.check(instance.getCluster().getLocalMember().getSocketAddress(),
-				configuredByApplication ? null : properties.cluster(), beanFactory.getBean(Environment.class));
+		WarningSource loopback = (registration != null) ? List::of
+				: LoopbackWarning.check(instance.getCluster().getLocalMember().getSocketAddress(),
+						configuredByApplication ? null : properties.cluster(), beanFactory.getBean(Environment.class));
 		return new HazelcastEngineFactory(
 				new HazelcastCluster(instance, executors.background(), scheduler, direct, memory), memory, executors,
 				scheduler, monitors.getIfAvailable(() -> (hubId) -> HubMonitor.NONE),
@@ -203,6 +218,15 @@ class HubHazelcastConfiguration {
 						beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable(), executors.tasks(),
 						CommitFaults.NONE) : null,
 				loopback, beanFactory.getBeanProvider(MemberListProvider.class).getIfAvailable());
+	}
+
+	private static void register(HazelcastInstance instance, NodeRegistration registration, @Nullable String name) {
+		try {
+			NodeTableCheck.register(instance, registration, name, NodeRegistration.REFUSAL_DELAY);
+		}
+		catch (HazelcastClusterJoinException ex) {
+			throw ClusterStartFailures.translate(ex);
+		}
 	}
 
 	@Bean
@@ -313,7 +337,12 @@ class HubHazelcastConfiguration {
 				properties.nodeName(), applicationPackages(beanFactory),
 				ApplicationName.of(beanFactory, beanFactory.getBean(Environment.class)));
 		try {
+			if (settings.discovery() != Discovery.NONE) {
+				LocalProtocolCheck.check(settings, properties.cluster().name() != null);
+			}
 			Config config = HazelcastClusterConfig.create(settings, discoveryRegistration(beanFactory));
+			beanFactory.getBeanProvider(NodeRegistration.class)
+				.ifAvailable((registration) -> NodeTableDiscovery.publishRowId(config, registration));
 			// Use the application's class loader, because messages are instances of
 			// application classes
 			config.setClassLoader(resourceLoader.getClassLoader());

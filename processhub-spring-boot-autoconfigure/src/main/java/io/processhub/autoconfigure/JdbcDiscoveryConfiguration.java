@@ -16,7 +16,7 @@ import io.processhub.autoconfigure.hazelcast.ApplicationHazelcast;
 import io.processhub.cluster.ClusterSettings.Discovery;
 import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.NodeTable;
-import io.processhub.engine.HubEngineVersion;
+import io.processhub.cluster.ProtocolVersion;
 
 /**
  * Configuration for the row of this node in the node table, through which nodes find each
@@ -58,7 +58,7 @@ class JdbcDiscoveryConfiguration {
 		}
 		// Keep the row, and the connection to remove it, until the member has shut down
 		beanFactory.registerDependentBean(REGISTRATION, ApplicationHazelcast.HUB_MEMBER);
-		return new NodeRegistration(table, HubEngineVersion.PROTOCOL);
+		return new NodeRegistration(table, ProtocolVersion.CURRENT);
 	}
 
 	private static InvalidHubPropertyException missingTable(@Nullable StoreDatabase database) {

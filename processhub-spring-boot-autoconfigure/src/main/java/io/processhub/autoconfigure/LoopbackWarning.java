@@ -7,10 +7,6 @@ package io.processhub.autoconfigure;
 
 import java.net.InetSocketAddress;
 
-import io.processhub.cluster.ClusterName;
-import io.processhub.cluster.ClusterSettings.Discovery;
-import io.processhub.diagnostics.ClusterWarning;
-import io.processhub.diagnostics.WarningSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +14,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.Environment;
 
+import io.processhub.cluster.ClusterName;
+import io.processhub.cluster.ClusterSettings.Discovery;
+import io.processhub.diagnostics.ClusterWarning;
+import io.processhub.diagnostics.WarningSource;
+
 /**
  * Warns if a node listens on the loopback address on a cloud platform, where the other
- * instances of the application cannot reach that address.
+ * instances of the application cannot reach that address. Applies to a node that states
+ * its discovery and has no node table, because any other node is refused.
  */
 final class LoopbackWarning {
 
@@ -54,10 +56,10 @@ final class LoopbackWarning {
 		if (properties == null) {
 			return "Give the member a reachable address in the Hazelcast configuration of the application";
 		}
-		if (properties.networkInterface() != null || properties.discovery() == Discovery.JDBC) {
+		if (properties.networkInterface() != null) {
 			return "Set 'processhub.cluster.interface' to an address that the other instances can reach";
 		}
-		return "Set 'processhub.cluster.discovery' to 'jdbc', which needs 'processhub.store.type: jdbc', or to "
+		return "Set 'processhub.cluster.discovery' to 'jdbc', which needs a DataSource, or to "
 				+ "'kubernetes'. If only one instance ever runs, set the discovery to 'none'";
 	}
 

@@ -18,7 +18,6 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
-import io.processhub.autoconfigure.hazelcast.ApplicationHazelcast;
 import io.processhub.cluster.ClusterName;
 import io.processhub.cluster.ClusterSettings.Discovery;
 
@@ -40,10 +39,10 @@ final class MemoryStoreCheck {
 	}
 
 	static void check(ProcessHubProperties properties, ListableBeanFactory beanFactory) {
-		if (properties.store().type() != StoreProperties.Type.MEMORY) {
+		if (properties.store().type() != StoreProperties.Type.MEMORY || TrainingRunPostProcessor.isTrainingRun()) {
 			return;
 		}
-		if (!properties.cluster().ownInstance() && ApplicationHazelcast.isDefined(beanFactory)) {
+		if (ClusterDiscovery.isLeftToApplication(properties.cluster(), beanFactory)) {
 			throw refusal("the hubs would use the application's Hazelcast instance, which other nodes may join",
 					"'processhub.cluster.own-instance' to true");
 		}

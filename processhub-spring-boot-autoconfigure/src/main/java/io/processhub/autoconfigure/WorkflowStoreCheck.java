@@ -28,7 +28,7 @@ final class WorkflowStoreCheck {
 
 	static final String USE_MEMORY = " Tests without a supported database can set the property to 'memory'.";
 
-	private static final String USE_JDBC = "Set 'processhub.store.type' to 'jdbc' and add spring-boot-starter-jdbc and spring-boot-starter-jackson, or ";
+	private static final String USE_JDBC = "Give the application a DataSource and leave 'processhub.store.type' unset, or ";
 
 	private WorkflowStoreCheck() {
 	}

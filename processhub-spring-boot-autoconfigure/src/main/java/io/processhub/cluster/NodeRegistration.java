@@ -19,14 +19,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import io.processhub.cluster.NodeTable.Node;
-import io.processhub.cluster.NodeTable.Row;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.Assert;
+
+import io.processhub.cluster.NodeTable.Node;
+import io.processhub.cluster.NodeTable.Row;
 
 /**
  * Maintains the row of this node in the {@link NodeTable}, caches the rows of all nodes,
@@ -45,6 +46,12 @@ public final class NodeRegistration implements AutoCloseable {
 	 * The time that a running node is given to resume its heartbeats.
 	 */
 	public static final Duration RECOVERY_TIME = Duration.ofSeconds(20);
+
+	/**
+	 * The time for which a starting node must see another cluster before it refuses to
+	 * start. The row of a node that has just been killed is stale long before that.
+	 */
+	public static final Duration REFUSAL_DELAY = STALE_AGE.multipliedBy(3);
 
 	static final Duration REMOVAL_AGE = Duration.ofSeconds(30);
 

@@ -9,9 +9,6 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.UUID;
 
-import io.processhub.autoconfigure.health.ProcessHubHealthContributorAutoConfiguration;
-import io.processhub.cluster.ClusterName;
-import io.processhub.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,6 +26,10 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
 
+import io.processhub.autoconfigure.health.ProcessHubHealthContributorAutoConfiguration;
+import io.processhub.cluster.ClusterName;
+import io.processhub.testing.FreePorts;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -43,11 +44,12 @@ class LoopbackWarningTests {
 	private final MockEnvironment environment = new MockEnvironment().withProperty(PLATFORM, "kubernetes");
 
 	@Test
-	void nodeWithTheDefaultsOnKubernetesWarnsAndStaysUp(CapturedOutput output) {
+	void nodeThatSearchesItsOwnMachineOnKubernetesWarnsAndStaysUp(CapturedOutput output) {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(ProcessHubAutoConfiguration.class,
 					ProcessHubHealthContributorAutoConfiguration.class))
-			.withPropertyValues(PLATFORM + "=kubernetes", "processhub.cluster.name=test-" + UUID.randomUUID(),
+			.withPropertyValues(PLATFORM + "=kubernetes", "processhub.cluster.discovery=tcp-ip",
+					"processhub.cluster.name=test-" + UUID.randomUUID(),
 					"processhub.cluster.port=" + FreePorts.firstOf(1), "processhub.cluster.port-count=1")
 			.run((context) -> {
 				Health health = ((HealthIndicator) context.getBean(CompositeHealthContributor.class)

@@ -30,7 +30,7 @@ public final class ClusterStartFailures {
 			return KubernetesFailures.explain(access);
 		}
 		if (failure instanceof HazelcastClusterJoinException join) {
-			return new HubConfigurationException("", String.valueOf(join.getMessage()), join.getAction(), join);
+			return translate(join);
 		}
 		if (NestedExceptionUtils.getMostSpecificCause(failure) instanceof BindException) {
 			int last = settings.portAutoIncrement() ? settings.port() + settings.portCount() - 1 : settings.port();
@@ -54,6 +54,10 @@ public final class ClusterStartFailures {
 					"Use an address of this machine, which may have wildcards such as 10.3.*.*.", failure);
 		}
 		return failure;
+	}
+
+	public static HubConfigurationException translate(HazelcastClusterJoinException failure) {
+		return new HubConfigurationException("", String.valueOf(failure.getMessage()), failure.getAction(), failure);
 	}
 
 	public static HubConfigurationException translate(HazelcastClusterVersionException failure) {

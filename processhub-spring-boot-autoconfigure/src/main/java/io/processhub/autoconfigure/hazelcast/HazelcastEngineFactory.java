@@ -116,7 +116,7 @@ public final class HazelcastEngineFactory implements HubEngineFactory, AutoClose
 					("The strategy 'store-quorum' of the hub '%s' keeps its member list in the database, but the "
 							+ "application does not use the JDBC store.")
 						.formatted(hub),
-					("Set 'processhub.store.type' to 'jdbc', add spring-boot-starter-jdbc and spring-boot-starter-jackson, "
+					("Give the application a DataSource, leave 'processhub.store.type' unset, "
 							+ "and define no ProcessStore bean. Alternatively, set '%s' to another strategy.")
 						.formatted(property),
 					null);

@@ -83,7 +83,7 @@ class StoreQuorumConfigurationTests {
 		new LoopbackCluster(1).application(0)
 			.withPropertyValues(STRATEGY)
 			.run((context) -> assertThat(context).getFailure()
-				.hasMessageContaining("Set 'processhub.store.type' to 'jdbc'"));
+				.hasMessageContaining("Give the application a DataSource"));
 	}
 
 	@ParameterizedTest

@@ -184,6 +184,19 @@ public final class HazelcastClusterMember {
 	}
 
 	/**
+	 * Return whether the cluster of a member has members at other hosts.
+	 */
+	public static boolean spansMachines(HazelcastInstance instance) {
+		return instance.getCluster()
+			.getMembers()
+			.stream()
+			.map((member) -> member.getSocketAddress().getAddress())
+			.filter((address) -> address != null && !address.isLoopbackAddress())
+			.distinct()
+			.count() > 1;
+	}
+
+	/**
 	 * Return a log message with the address of a member and those of the other members
 	 * that it has found.
 	 */

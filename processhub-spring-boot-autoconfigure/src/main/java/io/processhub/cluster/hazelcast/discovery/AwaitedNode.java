@@ -6,9 +6,10 @@
 package io.processhub.cluster.hazelcast.discovery;
 
 import com.hazelcast.cluster.Address;
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.cluster.NodeTable.Node;
 import io.processhub.cluster.hazelcast.MemberAddresses;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node that prevents a starting node from founding a cluster.
@@ -22,17 +23,24 @@ import org.jspecify.annotations.Nullable;
  */
 record AwaitedNode(Address address, @Nullable Node node, Reason reason, @Nullable String otherCluster) {
 
+	private static final String SEPARATE_STORES = "give each cluster its own database or "
+			+ "'processhub.store.jdbc.table-prefix'. For development, you can also set 'processhub.store.type' to 'memory'.";
+
 	private static final String NETWORK_REMEDY = "Allow connections between all nodes on the cluster port, and set "
 			+ "'processhub.cluster.interface' if a node listens on an address that the others cannot reach. If the nodes "
-			+ "should form separate clusters, give each cluster its own database.";
+			+ "should form separate clusters, " + SEPARATE_STORES;
 
 	AwaitedNode(Address address, @Nullable Node node, Reason reason) {
 		this(address, node, reason, null);
 	}
 
 	String describe() {
-		return "%s at %s, which %s".formatted((this.node != null) ? "node '" + this.node.name() + "'" : "the member",
-				MemberAddresses.format(this.address), this.reason.description.formatted(this.otherCluster));
+		return "%s, which %s".formatted(name(), this.reason.description.formatted(this.otherCluster));
+	}
+
+	String name() {
+		return "%s at %s".formatted((this.node != null) ? "node '" + this.node.name() + "'" : "the member",
+				MemberAddresses.format(this.address));
 	}
 
 	/**
@@ -42,7 +50,8 @@ record AwaitedNode(Address address, @Nullable Node node, Reason reason, @Nullabl
 
 		JOINABLE("is running and reachable, but has not accepted this node",
 				"Check that the other node can connect to this one, and that 'processhub.cluster.name' and the "
-						+ "properties under 'processhub.cluster.ssl' match."),
+						+ "properties under 'processhub.cluster.ssl' match. If the nodes should form separate clusters, "
+						+ SEPARATE_STORES),
 
 		UNREGISTERED("has no row in the node table and has not accepted this node",
 				"While some nodes use another discovery and plain text, set 'processhub.cluster.ssl.mode' to 'prefer'. "
@@ -53,14 +62,22 @@ record AwaitedNode(Address address, @Nullable Node node, Reason reason, @Nullabl
 		TIMED_OUT("has a recent heartbeat, but connections to it time out", NETWORK_REMEDY),
 
 		SAME_ADDRESS("has a recent heartbeat, but uses the address of this node on another machine or network",
-				"Set 'processhub.cluster.interface' on each node to an address that the other nodes can reach."),
+				"Set 'processhub.cluster.interface' on each node to an address that the other nodes can reach. If the nodes should form separate clusters, "
+						+ SEPARATE_STORES),
+
+		NOT_FOUND("uses the same process store, but is not in the cluster of this node",
+				"Remove 'processhub.cluster.discovery' and 'processhub.cluster.members' on all nodes, so that they find each "
+						+ "other through the database, or correct these properties. If the nodes should form separate clusters, "
+						+ SEPARATE_STORES),
+
+		OTHER_PROTOCOL("runs another release of ProcessHub", "Stop all nodes, then start the new version."),
 
 		OTHER_VERSION("has another minor version of Hazelcast", "Use the same minor version on all nodes."),
 
 		OTHER_CLUSTER("uses the same process store under the cluster name '%s'",
 				"Give all nodes the same 'processhub.cluster.name', because two clusters would take the stored processes "
 						+ "away from each other. To rename a cluster, stop all of its nodes first. To run separate clusters, "
-						+ "give each its own database or 'processhub.store.jdbc.table-prefix'."),
+						+ SEPARATE_STORES),
 
 		SUSPENDED("has stopped its heartbeats, but still accepts connections",
 				"The other node may be suspended, or may have lost the database. Resume or stop that node, or wait until "
@@ -77,6 +94,16 @@ record AwaitedNode(Address address, @Nullable Node node, Reason reason, @Nullabl
 		Reason(String description, String remedy) {
 			this.description = description;
 			this.remedy = remedy;
+		}
+
+		/**
+		 * Return whether the node has a recent heartbeat, and cannot be joined.
+		 */
+		boolean isSeparate() {
+			return switch (this) {
+				case REFUSED, TIMED_OUT, SAME_ADDRESS, NOT_FOUND, OTHER_PROTOCOL, OTHER_CLUSTER -> true;
+				case JOINABLE, UNREGISTERED, OTHER_VERSION, SUSPENDED, UNCERTAIN, STARTING -> false;
+			};
 		}
 
 		String remedy() {

@@ -7,7 +7,6 @@ package io.processhub.cluster.hazelcast.discovery;
 
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ServerSocketEndpointConfig;
@@ -23,17 +22,12 @@ import io.processhub.cluster.ClusterSettings;
  * Joins the cluster of an application whose nodes all run on this machine, if no cluster
  * name is configured. The cluster is named after the application, so that other
  * applications do not join it.
- * <p>
- * An earlier release used one default cluster name for all applications, and a cluster
- * that was upgraded to release {@code c2f0cb6} by a rolling deployment still has that
- * shared name. A new node therefore uses the shared name too if a node of the same
- * application is running in a cluster with that name.
  */
 public final class LocalCluster {
 
 	private static final Log logger = LogFactory.getLog(LocalCluster.class);
 
-	private final String sharedName;
+	private final String defaultName;
 
 	private final String application;
 
@@ -55,7 +49,7 @@ public final class LocalCluster {
 	 * @param settings the settings, which contain the default cluster name
 	 */
 	public LocalCluster(String application, ClusterSettings settings, Config config) {
-		this.sharedName = settings.name();
+		this.defaultName = settings.name();
 		this.application = application;
 		this.config = config;
 		this.endpoint = (ServerSocketEndpointConfig) Objects
@@ -69,7 +63,7 @@ public final class LocalCluster {
 	 * @param members the function that starts a member from a configuration
 	 */
 	public HazelcastInstance join(Function<Config, HazelcastInstance> members) {
-		String name = name();
+		String name = name(this.defaultName, this.application);
 		HazelcastInstance instance = join(name, members);
 		logger.info(("This node is in the cluster '%s' of the application '%s', as 'processhub.cluster.name' is "
 				+ "not set")
@@ -100,12 +94,8 @@ public final class LocalCluster {
 		}
 	}
 
-	private String name() {
-		PortLabel.Owner shared = owner(this.sharedName);
-		boolean isShared = IntStream.range(this.firstPort, this.firstPort + this.ports)
-			.mapToObj(PortLabel::read)
-			.anyMatch(shared::equals);
-		return isShared ? this.sharedName : this.sharedName + "-" + this.application;
+	static String name(String defaultName, String application) {
+		return defaultName + "-" + application;
 	}
 
 	private PortLabel.Owner owner(String cluster) {

@@ -11,14 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 import com.hazelcast.cluster.Address;
+import com.hazelcast.cluster.Cluster;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ListenerConfig;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.NodeRegistration.Snapshot;
 import io.processhub.cluster.NodeTable.Row;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Configures a member to find other members in the node table.
@@ -50,12 +52,23 @@ public final class NodeTableDiscovery {
 	public static OpenPortDiscovery create(Config config, ClusterSettings settings, NodeRegistration registration) {
 		OpenPortDiscovery discovery = configuredHosts(config, settings)
 			.with(() -> mergeCandidates(registration.snapshot()));
-		config.getMemberAttributeConfig().setAttribute(ROW_ID, registration.id());
+		publishRowId(config, registration);
 		MergeTargetVerifier verifier = new MergeTargetVerifier(registration);
 		config.addListenerConfig(new ListenerConfig(verifier));
 		config.addListenerConfig(
 				new ListenerConfig(NodeTableJoiner.installer(registration, discovery, verifier, settings.nodeName())));
 		return discovery;
+	}
+
+	/**
+	 * Let other members see which row of the node table belongs to a member.
+	 */
+	public static void publishRowId(Config config, NodeRegistration registration) {
+		config.getMemberAttributeConfig().setAttribute(ROW_ID, registration.id());
+	}
+
+	static boolean isMember(Cluster cluster, String rowId) {
+		return cluster.getMembers().stream().anyMatch((member) -> rowId.equals(member.getAttribute(ROW_ID)));
 	}
 
 	private static OpenPortDiscovery configuredHosts(Config config, ClusterSettings settings) {

@@ -28,6 +28,12 @@ import com.hazelcast.internal.cluster.Joiner;
 import com.hazelcast.internal.cluster.impl.DiscoveryJoiner;
 import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.spi.properties.ClusterProperty;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.NestedExceptionUtils;
+
 import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.NodeRegistration.Snapshot;
 import io.processhub.cluster.NodeTable.Row;
@@ -36,11 +42,6 @@ import io.processhub.cluster.hazelcast.MemberNodeContext;
 import io.processhub.cluster.hazelcast.discovery.AwaitedNode.Reason;
 import io.processhub.cluster.hazelcast.discovery.AwaitedNodeSearch.LocalMember;
 import io.processhub.cluster.hazelcast.tls.TlsMember;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Replaces Hazelcast's join at startup, which founds a cluster whenever it reaches no
@@ -89,6 +90,8 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 	private volatile @Nullable Throwable readFailure;
 
 	private @Nullable Duration masterNamedAt;
+
+	private @Nullable Duration separateSince;
 
 	private Duration earliestFounding = Duration.ZERO;
 
@@ -177,9 +180,10 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 				}
 			}
 			while (!read.isDone());
-			List<AwaitedNode> found = search.find(read.get(), elapsed());
+			Snapshot table = read.get();
+			List<AwaitedNode> found = search.find(table, elapsed());
 			this.awaited = found.isEmpty() ? RowClassifier.classifyOtherClusters(this.registration.readOtherClusters(),
-					this.node.getVersion().toString()) : found;
+					RowClassifier.localRow(table, this.registration.id())) : found;
 			this.readFailure = null;
 			return this.awaited.isEmpty() && this.clusterService.getMasterAddress() == null
 					&& elapsed().compareTo(this.earliestFounding) >= 0;
@@ -231,6 +235,7 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 						RowClassifier.minorVersion(other.node().hazelcastVersion()), null);
 			}
 		}
+		refuseSecondCluster();
 		if (elapsed().toMillis() >= getMaxJoinMillis()) {
 			throw new HazelcastClusterJoinException(
 					"This node at %s could not join the cluster '%s'. It has waited %d s for %s.".formatted(address(),
@@ -242,6 +247,34 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 			log.warn("This node at %s cannot join the cluster '%s' yet, and runs no process. It is waiting for %s. %s"
 				.formatted(address(), this.config.getClusterName(), describe(), remedy()));
 		}
+	}
+
+	/**
+	 * Fail the start if nodes keep running that this one cannot join. A node to which
+	 * this one is connected may only be slow to accept it.
+	 */
+	private void refuseSecondCluster() {
+		List<AwaitedNode> separate = this.awaited.stream()
+			.filter((other) -> other.reason().isSeparate() || (other.reason() == Reason.JOINABLE && !mayAccept(other)))
+			.toList();
+		if (separate.isEmpty() || this.readFailure != null || this.awaited.stream().anyMatch(this::mayAccept)) {
+			this.separateSince = null;
+		}
+		else if (this.separateSince == null) {
+			this.separateSince = elapsed();
+		}
+		else if (elapsed().minus(this.separateSince).compareTo(NodeRegistration.REFUSAL_DELAY) >= 0) {
+			throw HazelcastClusterJoinException.otherCluster(address(), separate);
+		}
+	}
+
+	private boolean mayAccept(AwaitedNode other) {
+		return other.reason() == Reason.JOINABLE && isConnectedTo(other.address())
+				&& !hasOtherClusterName(other.address());
+	}
+
+	private boolean isConnectedTo(Address address) {
+		return this.node.getServer().getConnectionManager(EndpointQualifier.MEMBER).get(address) != null;
 	}
 
 	String describe() {
@@ -301,8 +334,7 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 	private LocalMember localMember() {
 		return new LocalMember(this.registration.id(), this.node.getThisAddress(), this.config.getClusterName(),
 				Duration.ofMillis(this.node.getProperties().getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS)),
-				TlsMember.acceptsTls(this.node.hazelcastInstance), this::checksCertificate,
-				(address) -> this.node.getServer().getConnectionManager(EndpointQualifier.MEMBER).get(address) != null,
+				TlsMember.acceptsTls(this.node.hazelcastInstance), this::checksCertificate, this::isConnectedTo,
 				this::hasOtherClusterName);
 	}
 
@@ -311,9 +343,7 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 	}
 
 	private boolean isMember(String rowId) {
-		return this.clusterService.getMembers()
-			.stream()
-			.anyMatch((member) -> rowId.equals(member.getAttribute(NodeTableDiscovery.ROW_ID)));
+		return NodeTableDiscovery.isMember(this.clusterService, rowId);
 	}
 
 	private String address() {

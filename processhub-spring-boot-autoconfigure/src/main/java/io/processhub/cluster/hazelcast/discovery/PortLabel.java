@@ -23,6 +23,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.cluster.ProtocolVersion;
+
 /**
  * A temporary file that records the cluster of the member that listens on a local port.
  * Members of other clusters can then skip that port without a join attempt, which takes
@@ -102,7 +104,8 @@ public final class PortLabel implements AutoCloseable {
 		try {
 			if (channel.tryLock(LOCK, 1, false) != null) {
 				channel.truncate(0)
-					.write(StandardCharsets.UTF_8.encode(owner.cluster() + SEPARATOR + owner.application()));
+					.write(StandardCharsets.UTF_8
+						.encode(String.join(SEPARATOR, owner.cluster(), owner.application(), owner.protocol())));
 				return new PortLabel(port, channel);
 			}
 		}
@@ -124,8 +127,8 @@ public final class PortLabel implements AutoCloseable {
 			if (!isHeld(channel) || channel.read(text) <= 0) {
 				return null;
 			}
-			String[] parts = StandardCharsets.UTF_8.decode(text.flip()).toString().split(SEPARATOR, 2);
-			return (parts.length == 2) ? new Owner(parts[0], parts[1]) : null;
+			String[] parts = StandardCharsets.UTF_8.decode(text.flip()).toString().split(SEPARATOR, -1);
+			return (parts.length >= 2) ? new Owner(parts[0], parts[1], (parts.length > 2) ? parts[2] : "") : null;
 		}
 		catch (IOException ex) {
 			return null;
@@ -173,8 +176,20 @@ public final class PortLabel implements AutoCloseable {
 	 * @param cluster the name of the cluster
 	 * @param application the name of the application, or empty if the cluster has a
 	 * configured name
+	 * @param protocol the version of the protocol between nodes, or empty if the label
+	 * has none
 	 */
-	record Owner(String cluster, String application) {
+	record Owner(String cluster, String application, String protocol) {
+
+		private static final String CURRENT_PROTOCOL = String.valueOf(ProtocolVersion.CURRENT);
+
+		Owner(String cluster, String application) {
+			this(cluster, application, CURRENT_PROTOCOL);
+		}
+
+		boolean hasCurrentProtocol() {
+			return this.protocol.equals(CURRENT_PROTOCOL);
+		}
 
 	}
 

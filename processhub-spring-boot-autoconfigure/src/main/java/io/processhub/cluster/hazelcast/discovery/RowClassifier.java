@@ -12,14 +12,15 @@ import java.util.List;
 import java.util.Map;
 
 import com.hazelcast.cluster.Address;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.NodeRegistration.Snapshot;
 import io.processhub.cluster.NodeTable.Row;
 import io.processhub.cluster.hazelcast.discovery.AwaitedNode.Reason;
 import io.processhub.cluster.hazelcast.discovery.PortMonitor.State;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides for which rows of the node table a starting node must wait. A node counts as
@@ -57,11 +58,7 @@ final class RowClassifier {
 	 * @throws IllegalStateException if the row of this node is missing
 	 */
 	List<AwaitedNode> classify(Snapshot table, Duration elapsed) {
-		Row local = table.rows()
-			.stream()
-			.filter((row) -> row.node().id().equals(this.localId))
-			.findFirst()
-			.orElseThrow(() -> new IllegalStateException("The row that this node has written is missing"));
+		Row local = localRow(table, this.localId);
 		List<AwaitedNode> awaited = new ArrayList<>();
 		for (Row row : table.rows()) {
 			for (Address address : row.equals(local) ? List.<Address>of() : NodeTableDiscovery.addresses(row)) {
@@ -91,18 +88,36 @@ final class RowClassifier {
 	 * minor version of Hazelcast are exempt, because a second cluster is the only way to
 	 * upgrade Hazelcast without downtime.
 	 */
-	static List<AwaitedNode> classifyOtherClusters(Map<String, List<Row>> clusters, String localVersion) {
+	static List<AwaitedNode> classifyOtherClusters(Map<String, List<Row>> clusters, Row local) {
 		List<AwaitedNode> awaited = new ArrayList<>();
 		clusters.forEach((cluster, rows) -> {
 			for (Row row : rows) {
-				if (row.node().joined() && NodeRegistration.isRecent(row) && hasMinorVersionOf(row, localVersion)) {
+				boolean sameProtocol = hasProtocolOf(row, local);
+				if (row.node().joined() && NodeRegistration.isRecent(row)
+						&& (!sameProtocol || hasMinorVersionOf(row, local.node().hazelcastVersion()))) {
+					Reason reason = sameProtocol ? Reason.OTHER_CLUSTER : Reason.OTHER_PROTOCOL;
 					NodeTableDiscovery.addresses(row)
-						.forEach((address) -> awaited
-							.add(new AwaitedNode(address, row.node(), Reason.OTHER_CLUSTER, cluster)));
+						.forEach((address) -> awaited.add(new AwaitedNode(address, row.node(), reason, cluster)));
 				}
 			}
 		});
 		return awaited;
+	}
+
+	/**
+	 * Return the row with an id.
+	 * @throws IllegalStateException if the row is missing
+	 */
+	static Row localRow(Snapshot table, String localId) {
+		return table.rows()
+			.stream()
+			.filter((row) -> row.node().id().equals(localId))
+			.findFirst()
+			.orElseThrow(() -> new IllegalStateException("The row that this node has written is missing"));
+	}
+
+	static boolean hasProtocolOf(Row row, Row local) {
+		return row.node().protocolVersion() == local.node().protocolVersion();
 	}
 
 	private static boolean hasMinorVersionOf(Row row, String version) {
@@ -110,6 +125,9 @@ final class RowClassifier {
 	}
 
 	private Reason classifyRecent(Row row, Address address, Row local, Observation seen) {
+		if (!hasProtocolOf(row, local)) {
+			return Reason.OTHER_PROTOCOL;
+		}
 		if (!hasMinorVersionOf(row, local.node().hazelcastVersion())) {
 			return seen.wasRunning() ? Reason.OTHER_VERSION : Reason.UNCERTAIN;
 		}

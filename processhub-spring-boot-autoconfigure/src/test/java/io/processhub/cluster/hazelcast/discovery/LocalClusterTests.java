@@ -7,16 +7,13 @@ package io.processhub.cluster.hazelcast.discovery;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 import com.hazelcast.config.Config;
-import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.EndpointQualifier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -69,23 +66,6 @@ class LocalClusterTests {
 		awaitMembers(shipping, 2);
 	}
 
-	/**
-	 * As those do that have replaced nodes of the first release.
-	 */
-	@Test
-	void clusterThatNodesOfTheApplicationShareWithOthersGoesOn() {
-		PortLabel label = Objects
-			.requireNonNull(PortLabel.claim(this.port, PORTS, new PortLabel.Owner(this.sharedName, "billing")));
-		HazelcastInstance released = startReleased(label.port());
-		HazelcastInstance first = start("billing");
-		awaitMembers(first, 2);
-		assertThat(name(start("shipping"))).isEqualTo(this.sharedName + "-shipping");
-		released.shutdown();
-		label.close();
-		start("billing");
-		awaitMembers(first, 2);
-	}
-
 	@Test
 	void nodesThatStartAtOnceAgree() {
 		startAtOnce("billing", 3).forEach((instance) -> awaitMembers(instance, 3));
@@ -121,15 +101,6 @@ class LocalClusterTests {
 
 	private HazelcastInstance start(Config config, ClusterSettings settings) {
 		return started(HazelcastClusterMember.start(config, settings, null, () -> {
-		}));
-	}
-
-	private HazelcastInstance startReleased(int port) {
-		Config config = HazelcastClusterConfig.create(settings("billing"));
-		((ServerSocketEndpointConfig) Objects
-			.requireNonNull(config.getAdvancedNetworkConfig().getEndpointConfigs().get(EndpointQualifier.MEMBER)))
-			.setPort(port);
-		return started(HazelcastClusterMember.start(config, null, () -> {
 		}));
 	}
 

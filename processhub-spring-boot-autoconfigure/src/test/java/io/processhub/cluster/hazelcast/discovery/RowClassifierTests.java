@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import io.processhub.cluster.NodeRegistration.Snapshot;
 import io.processhub.cluster.NodeTable.Node;
 import io.processhub.cluster.NodeTable.Row;
 import io.processhub.cluster.hazelcast.discovery.AwaitedNode.Reason;
 import io.processhub.cluster.hazelcast.discovery.PortMonitor.State;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -114,7 +115,28 @@ class RowClassifierTests {
 	void otherClusterIsAwaitedOnlyWhileItRunsWithSameMinorVersion(String version, boolean joined, int age,
 			int awaited) {
 		Row other = row("peer", "127.0.0.1:2", version, joined, age);
-		assertThat(RowClassifier.classifyOtherClusters(Map.of("blue", List.of(other)), "5.5.0")).hasSize(awaited);
+		assertThat(RowClassifier.classifyOtherClusters(Map.of("blue", List.of(other)), LOCAL)).hasSize(awaited);
+	}
+
+	@Test
+	void nodeWithOtherProtocolIsNeverJoinedAndIsAwaitedOnlyWhileItRuns() {
+		this.port = State.SILENT;
+		assertThat(reasons(0, otherProtocol("5.5.0", 0), LOCAL)).containsExactly(Reason.OTHER_PROTOCOL);
+		assertThat(reasons(3, otherProtocol("5.5.0", 0), LOCAL)).containsExactly(Reason.OTHER_PROTOCOL);
+		this.port = State.REFUSED;
+		assertThat(reasons(8, otherProtocol("5.5.0", 5), LOCAL)).isEmpty();
+	}
+
+	@Test
+	void otherClusterWithOtherProtocolIsAwaitedWhateverItsVersionOfHazelcast() {
+		assertThat(RowClassifier.classifyOtherClusters(Map.of("blue", List.of(otherProtocol("5.7.0", 0))), LOCAL))
+			.extracting(AwaitedNode::reason)
+			.containsExactly(Reason.OTHER_PROTOCOL);
+	}
+
+	private static Row otherProtocol(String version, int age) {
+		return new Row(new Node("peer", "peer", List.of("127.0.0.1:2"), 9, version, null, true), Instant.EPOCH,
+				Duration.ofSeconds(age));
 	}
 
 	private List<Reason> reasons(int second, Row... rows) {
