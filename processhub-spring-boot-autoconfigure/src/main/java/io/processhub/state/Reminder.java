@@ -8,6 +8,7 @@ package io.processhub.state;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -40,8 +41,8 @@ import io.processhub.wire.WireWriter;
  * failed handler is being retried
  * @param failures the number of consecutive failures of the handler
  * @param context the propagated context values at the time the reminder was set, by name.
- * The map also holds the {@linkplain #error() error}, because nodes of earlier releases
- * preserve its entries
+ * The map also holds the {@linkplain #error() error}, and the mark of
+ * {@link DeclaredReminders}
  */
 public record Reminder(long due, long period, @Nullable String cron, @Nullable String zone, long maxLateness,
 		@Nullable String messageClass, byte[] message, long delay, long planned, int failures,
@@ -109,8 +110,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	 */
 	public Reminder mergeWithExisting(Reminder current, long now) {
 		boolean same = this.period == current.period && Objects.equals(this.cron, current.cron)
-				&& Objects.equals(this.zone, current.zone)
-				&& (this.period > 0 || this.cron != null || (this.delay == current.delay
+				&& Objects.equals(this.zone, current.zone) && (isRepeating() || (this.delay == current.delay
 						&& (this.delay >= 0 || (this.planned == current.planned && current.isScheduled()))));
 		Reminder merged = (same || current.due <= now) ? at(current.due, current.planned, current.failures) : this;
 		return merged.withError(current.error());
@@ -175,7 +175,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	public Reminder redrive(HubScheduler time) {
 		long now = time.sharedTimeMillis();
 		Reminder next = (this.planned > now) ? this : next(time);
-		return at(now, (next != null && (this.period > 0 || this.cron != null)) ? next.planned : now, 0);
+		return at(now, (next != null && isRepeating()) ? next.planned : now, 0);
 	}
 
 	/**
@@ -193,6 +193,14 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	 */
 	public boolean isScheduled() {
 		return this.due != NEVER;
+	}
+
+	boolean isRepeating() {
+		return this.period > 0 || this.cron != null;
+	}
+
+	boolean hasSameMessage(Reminder other) {
+		return Objects.equals(this.messageClass, other.messageClass) && Arrays.equals(this.message, other.message);
 	}
 
 	/**

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.state.Reminders;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.state.UnreadableStateException;
@@ -43,6 +44,7 @@ final class InstanceStarter {
 		Snapshot saved;
 		RetainedState retained;
 		Replica replica;
+		Reminders reminders;
 		synchronized (this.cell) {
 			NextStart next = this.cell.nextStart();
 			Assert.state(next != null, "The process is up already");
@@ -56,6 +58,7 @@ final class InstanceStarter {
 			saved = SnapshotFormat.read(next.state());
 			retained = next.retained();
 			instance = this.cell.beginInstance(next.cause(), saved);
+			reminders = this.cell.reminders();
 			replica = this.cell.replica();
 			StopBatch suspending = this.cell.suspendBatch();
 			if (this.cell.isEnding() || (suspending != null && suspending.closesImmediately())) {
@@ -64,6 +67,9 @@ final class InstanceStarter {
 		}
 		Throwable error = InstanceCallbacks.start(instance, this.cell.type(), saved.state(), retained,
 				replica.notifiedOfRole() ? replica.role() : null);
+		if (error == null) {
+			ReminderScheduler.followCode(instance, reminders);
+		}
 		StartBatch batch = null;
 		boolean lost;
 		synchronized (this.cell) {

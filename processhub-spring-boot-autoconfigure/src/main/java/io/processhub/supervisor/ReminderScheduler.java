@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.process.ProcessStart;
 import io.processhub.process.When;
+import io.processhub.state.DeclaredReminders;
 import io.processhub.state.OpenRequest;
 import io.processhub.state.OpenRequests;
 import io.processhub.state.Reminder;
@@ -108,6 +110,49 @@ final class ReminderScheduler implements Runnable {
 			reminderScheduler.markDequeued(name);
 			return true;
 		});
+	}
+
+	/**
+	 * End the reminders that the code of a process has given up. Called when
+	 * {@code started} has returned, before any reminder is delivered.
+	 * @param before the reminders with which the instance was created
+	 */
+	static void followCode(Instance instance, Reminders before) {
+		Cell cell = instance.cell();
+		DeclaredReminders declared;
+		synchronized (cell) {
+			declared = new DeclaredReminders(before, cell.reminders());
+		}
+		if (declared.after().isEmpty()) {
+			return;
+		}
+		Map<String, Reminder> marked = declared.marked(instance.startCause() == ProcessStart.CREATED);
+		List<String> obsolete = declared.obsolete((reminder) -> hasHandler(cell, reminder));
+		synchronized (cell) {
+			if (cell.instance() != instance) {
+				return;
+			}
+			marked.forEach((name, reminder) -> {
+				if (cell.reminders().get(name) == declared.after().get(name)) {
+					cell.reminderScheduler().change(name, reminder);
+				}
+			});
+			obsolete.forEach((name) -> cell.reminderScheduler().change(name, null));
+		}
+		if (!obsolete.isEmpty()) {
+			SupervisorContext.logger.debug(cell.context.describe(cell.id,
+					"its reminders %s have ended, because started() has not set them again".formatted(obsolete)));
+		}
+	}
+
+	private static boolean hasHandler(Cell cell, Reminder reminder) {
+		try {
+			cell.type().handlers().find(cell.id, cell.type().readMessage(reminder, cell.context.codec));
+			return true;
+		}
+		catch (RuntimeException | LinkageError ex) {
+			return false;
+		}
 	}
 
 	/**
