@@ -134,16 +134,13 @@ public interface ProcessStore {
 
 	/**
 	 * Passivate processes. A passivated process keeps its state, but is not started after
-	 * a full cluster restart. {@link #take Taking} it activates it again. Required only
-	 * for processes that start on demand and are passivated when idle.
+	 * a full cluster restart. {@link #take Taking} it activates it again.
 	 * @param hub the hub id
 	 * @param requests the processes
 	 * @return whether each process is now passivated, in the order of the requests;
 	 * {@code false} if the entry has another epoch, or was removed
 	 */
-	default List<Boolean> sleep(String hub, List<SleepRequest> requests) {
-		throw new UnsupportedOperationException("This store cannot passivate processes: it does not implement sleep()");
-	}
+	List<Boolean> sleep(String hub, List<SleepRequest> requests);
 
 	/**
 	 * Return those of the given processes that are passivated.
@@ -151,9 +148,7 @@ public interface ProcessStore {
 	 * @param ids the process ids
 	 * @return the processes, in any order
 	 */
-	default List<StoredProcess> asleep(String hub, Collection<String> ids) {
-		return List.of();
-	}
+	List<StoredProcess> asleep(String hub, Collection<String> ids);
 
 	/**
 	 * Return whether a process has an entry that was not removed, whether it is active or
@@ -171,15 +166,13 @@ public interface ProcessStore {
 	}
 
 	/**
-	 * Return passivated processes that are due to be activated for a reminder.
+	 * Return passivated processes whose {@link SleepRequest#wakeAt()} has been reached.
 	 * @param hub the hub id
 	 * @param until the current time
 	 * @param limit the maximum number of processes
 	 * @return the processes, the most overdue first
 	 */
-	default List<StoredProcess> due(String hub, Instant until, int limit) {
-		return List.of();
-	}
+	List<StoredProcess> due(String hub, Instant until, int limit);
 
 	/**
 	 * Remove those of the given processes that are passivated, as {@link #remove} does.
@@ -187,9 +180,7 @@ public interface ProcessStore {
 	 * @param ids the process ids
 	 * @return the ids of the processes that were removed
 	 */
-	default Set<String> removeAsleep(String hub, Collection<String> ids) {
-		return Set.of();
-	}
+	Set<String> removeAsleep(String hub, Collection<String> ids);
 
 	/**
 	 * Delete the tombstones of processes that were removed long ago.

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -35,6 +36,7 @@ import io.processhub.engine.lifecycle.ProcessCommands;
 import io.processhub.engine.lifecycle.SpecReader;
 import io.processhub.engine.lifecycle.Stopper;
 import io.processhub.engine.move.SpecReplacer;
+import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.records.Synchronizer;
@@ -43,6 +45,7 @@ import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.ErrorText;
 import io.processhub.registry.Registry;
 import io.processhub.time.Backoff;
 import io.processhub.wire.WireReader;
@@ -50,7 +53,8 @@ import io.processhub.wire.WireReader;
 /**
  * Reconciles the processes that have a tag with the specs that a caller declares: starts
  * the missing processes, stops the undeclared ones, and restarts the changed ones with
- * their state. Several nodes may reconcile the same tag concurrently.
+ * their state. An undeclared process keeps its stored state for a while, because the list
+ * may have been incomplete. Several nodes may reconcile the same tag concurrently.
  */
 public final class DeclaredSets {
 
@@ -235,11 +239,10 @@ public final class DeclaredSets {
 					described.add(spec);
 				}
 			});
-			Map<String, Long> surplus = new HashMap<>();
-			DeclaredSets.this.registry.withTag(this.tag)
+			List<ProcessRecord> surplus = DeclaredSets.this.registry.withTag(this.tag)
 				.stream()
 				.filter((record) -> !this.wanted.containsKey(record.id()))
-				.forEach((record) -> surplus.put(record.id(), record.incarnation()));
+				.toList();
 			return CompletableFuture.allOf(start(missing).toCompletableFuture(), restart(changed).toCompletableFuture(),
 					replaceMetadata(described).toCompletableFuture(), stop(surplus).toCompletableFuture());
 		}
@@ -260,17 +263,35 @@ public final class DeclaredSets {
 			if (missing.isEmpty()) {
 				return CompletableFuture.completedStage(null);
 			}
-			return DeclaredSets.this.commands.startMissing(missing, this.deadline).thenAccept((result) -> {
+			return DeclaredSets.this.stopper.prepareListing(missing, this.deadline)
+				.exceptionally((failure) -> unavailable(missing, failure))
+				.thenCompose((errors) -> {
+					add(errors);
+					Set<String> failed = errors.stream().map(ProcessError::id).collect(Collectors.toSet());
+					return startPrepared(missing.stream().filter((spec) -> !failed.contains(spec.id())).toList());
+				});
+		}
+
+		private List<ProcessError> unavailable(List<StoredSpec> specs, Throwable failure) {
+			String text = ErrorText.message(FailureCode.unwrap(failure));
+			return specs.stream().map((spec) -> new ProcessError(spec.id(), null, Reason.UNAVAILABLE, text)).toList();
+		}
+
+		private CompletionStage<Void> startPrepared(List<StoredSpec> specs) {
+			if (specs.isEmpty()) {
+				return CompletableFuture.completedStage(null);
+			}
+			return DeclaredSets.this.commands.startMissing(specs, this.deadline).thenAccept((result) -> {
 				this.started.addAll(result.ids());
 				add(result.errors());
 			});
 		}
 
-		private CompletionStage<Void> stop(Map<String, Long> surplus) {
+		private CompletionStage<Void> stop(List<ProcessRecord> surplus) {
 			if (surplus.isEmpty()) {
 				return CompletableFuture.completedStage(null);
 			}
-			return DeclaredSets.this.stopper.withdraw(surplus, this.deadline).thenAccept((result) -> {
+			return DeclaredSets.this.stopper.unlist(surplus, this.deadline).thenAccept((result) -> {
 				this.stopped.addAll(result.stopped());
 				// Ignore NOT_FOUND, which only means that another node has stopped the
 				// process in the meantime

@@ -26,6 +26,7 @@ import org.apache.commons.logging.LogFactory;
 import io.processhub.StopReason;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.Slots;
+import io.processhub.directory.StoredSpec;
 import io.processhub.engine.lifecycle.InstanceRemoval;
 import io.processhub.engine.move.MoveRollback;
 import io.processhub.engine.routing.Router;
@@ -40,6 +41,7 @@ import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.engine.writer.FailoverStateWriter;
 import io.processhub.registry.Registry;
+import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.SleepRequest;
 import io.processhub.supervisor.CapturedState;
@@ -51,7 +53,8 @@ import io.processhub.time.Backoff;
 /**
  * Passivates the processes of this node that have been idle for too long. A passivated
  * process has no instance and no directory record; only a stored process keeps its row in
- * the store. The next message finds the process missing and starts it again.
+ * the store, if it has anything to remember. The next message finds the process missing
+ * and starts it again.
  */
 public final class IdlePassivator {
 
@@ -138,9 +141,10 @@ public final class IdlePassivator {
 
 	private CompletionStage<Void> findIdle() {
 		Map<String, List<String>> byType = new HashMap<>();
+		Set<String> staticIds = this.nodes.staticProcesses().keySet();
 		for (String id : this.supervisor.idle()) {
 			ProcessRecord record = this.registry.get(id);
-			if (record != null) {
+			if (record != null && !staysActive(record.spec(), staticIds)) {
 				byType.computeIfAbsent(record.spec().type(), (type) -> new ArrayList<>()).add(id);
 			}
 		}
@@ -149,6 +153,18 @@ public final class IdlePassivator {
 			passivateNext(queue);
 		});
 		return CompletableFuture.completedStage(null);
+	}
+
+	/**
+	 * Return whether the default idle time spares a process for a reason that its
+	 * instance does not know: the process is static, or has received metadata since its
+	 * start.
+	 */
+	private boolean staysActive(StoredSpec spec, Set<String> staticIds) {
+		ProcessType type = this.context.types().get(spec.type());
+		OnDemand onDemand = (type != null) ? type.onDemand() : null;
+		return onDemand != null
+				&& (onDemand.keepsActive(spec) || (onDemand.idleByDefault() && staticIds.contains(spec.id())));
 	}
 
 	/**
@@ -237,19 +253,35 @@ public final class IdlePassivator {
 		});
 		return this.sleeping.passivate(stored).exceptionally((failure) -> Set.of()).thenCompose((passivatedIds) -> {
 			List<ProcessRecord> gone = new ArrayList<>(stateless);
+			List<ProcessRecord> blank = new ArrayList<>();
 			for (SleepRequest process : stored) {
 				ProcessRecord record = records.get(process.id());
 				CapturedState left = suspended.get(process.id());
 				if (record != null && passivatedIds.contains(process.id())) {
 					gone.add(record);
+					if (left != null && hasNothingToRemember(record.spec(), SnapshotFormat.read(left.state()))) {
+						blank.add(record);
+					}
 				}
 				else if (left != null) {
 					active.put(process.id(), left);
 				}
 			}
 			resumeHere(active);
-			return removeRecords(gone, finished);
+			return removeRecords(gone, finished).thenRun(() -> this.sleeping.forget(blank));
 		});
+	}
+
+	/**
+	 * Return whether the next message would create an equal process without the row. Open
+	 * requests and the result count as reminders.
+	 */
+	private boolean hasNothingToRemember(StoredSpec spec, Snapshot snapshot) {
+		ProcessType type = OnDemand.find(this.context.types().values(), spec.id());
+		return type != null && type.names().all().contains(spec.type()) && type.states().journal() == null
+				&& snapshot.state() == null && snapshot.reminders().isEmpty() && spec.argument() == null
+				&& Objects.equals(spec.tag(), type.tag()) && spec.restart() == type.restart()
+				&& spec.metadata().isEmpty() && spec.places().isEmpty();
 	}
 
 	/**

@@ -26,13 +26,16 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Nodes;
 
 /**
- * Activates passivated processes whose reminders are due.
+ * Activates passivated processes whose reminders are due. The same poll removes the
+ * processes that {@code ensure} has stopped, at the end of their retention.
  */
 public final class ReminderActivator {
 
 	private static final int BATCH = 500;
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+	private static final Duration INTERVAL_WITHOUT_REMINDERS = Duration.ofSeconds(30);
 
 	/**
 	 * The processes whose activation is in progress. The store lists each as due until
@@ -66,9 +69,10 @@ public final class ReminderActivator {
 	 */
 	public void start() {
 		if (this.sleeping.isEnabled()) {
+			Duration interval = this.sleeping.hasOnDemandTypes() ? INTERVAL : INTERVAL_WITHOUT_REMINDERS;
 			new PeriodicTask(this.context, this.readiness, "activate processes whose reminders are due",
 					() -> activateDue().thenAccept(this.moreDue::set))
-				.start(() -> this.moreDue.getAndSet(false) ? Duration.ZERO : INTERVAL);
+				.start(() -> this.moreDue.getAndSet(false) ? Duration.ZERO : interval);
 		}
 	}
 
@@ -92,13 +96,14 @@ public final class ReminderActivator {
 			// Wait for a full batch so that starts do not pile up, but not for long,
 			// because a start may hang
 			CompletionStage<Boolean> activated = activate(due).thenApply((done) -> true);
-			return (due.size() == BATCH) ? TimeLimit.withTimeout(this.context, activated, INTERVAL, () -> true)
+			return (due.size() == BATCH && this.sleeping.hasOnDemandTypes())
+					? TimeLimit.withTimeout(this.context, activated, INTERVAL, () -> true)
 					: CompletableFuture.completedStage(false);
 		});
 	}
 
 	private CompletionStage<?> activate(List<Due> due) {
-		if (due.isEmpty()) {
+		if (due.isEmpty() || !this.sleeping.hasOnDemandTypes()) {
 			return CompletableFuture.completedStage(null);
 		}
 		List<StoredSpec> specs = due.stream().map(Due::spec).toList();

@@ -135,7 +135,7 @@ public final class BatchingProcessCreator implements ProcessCreator {
 
 	private CompletionStage<Void> start(Map<String, PendingStart> batch) {
 		return this.readiness.whenViewCurrent(OPTIONS.timeout())
-			.thenCompose((certain) -> this.sleeping.find(batch.keySet()))
+			.thenCompose((certain) -> this.sleeping.findForMessages(batch.keySet()))
 			.thenCompose((passivatedSpecs) -> specs(batch, passivatedSpecs))
 			.thenCompose((specs) -> specs.isEmpty() ? CompletableFuture.completedStage(null)
 					: this.starter.apply(specs, deadline()).thenAccept((result) -> finish(batch, result)));

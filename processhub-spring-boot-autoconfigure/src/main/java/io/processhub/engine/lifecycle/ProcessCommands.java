@@ -17,7 +17,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -58,6 +60,8 @@ import io.processhub.observation.ObservationOutcome;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Starts and stops processes for callers on this node, and returns the results.
@@ -265,14 +269,44 @@ public final class ProcessCommands {
 
 	private CompletionStage<StartResult> start(List<StoredSpec> stored, StartOptions options, boolean retrying,
 			long from) {
-		if (!options.checkExisting()) {
-			return requestStart(stored, options, retrying, from);
-		}
 		long deadline = from + options.timeout().toNanos();
-		return TimeLimit.withDirectoryDeadline(this.context, existing(stored), deadline)
-			.thenCompose((existing) -> existing.isEmpty() ? requestStart(stored, options, retrying, from)
-					: CompletableFuture.completedStage(
-							new StartResult(this.context.hubId(), Status.FAILED, Map.of(), existing, false)));
+		return TimeLimit.withDirectoryDeadline(this.context, passivatedByDefault(stored), deadline)
+			.thenCompose((passivated) -> {
+				if (!options.checkExisting()) {
+					return requestStart(
+							stored.stream().map((spec) -> passivated.getOrDefault(spec.id(), spec)).toList(), options,
+							retrying, from);
+				}
+				return TimeLimit.withDirectoryDeadline(this.context, existing(stored), deadline)
+					.thenApply((active) -> Stream
+						.concat(active.stream(), passivated.keySet().stream().map(this::existsPassivated))
+						.toList())
+					.thenCompose((existing) -> existing.isEmpty() ? requestStart(stored, options, retrying, from)
+							: CompletableFuture.completedStage(
+									new StartResult(this.context.hubId(), Status.FAILED, Map.of(), existing, false)));
+			});
+	}
+
+	/**
+	 * Find the processes that the default idle time has passivated. A start treats them
+	 * as if they were active, because its result must not depend on a passivation that
+	 * the application has not asked for.
+	 * @return the stored specs by process id
+	 */
+	private CompletionStage<Map<String, StoredSpec>> passivatedByDefault(List<StoredSpec> specs) {
+		List<String> ids = specs.stream().map(StoredSpec::id).filter((id) -> {
+			ProcessType type = OnDemand.find(this.context.types().values(), id);
+			OnDemand onDemand = (type != null) ? type.onDemand() : null;
+			return onDemand != null && onDemand.idleByDefault() && this.registry.get(id) == null;
+		}).toList();
+		return this.passivated.find(ids)
+			.thenApply((found) -> found.stream().collect(Collectors.toMap(StoredSpec::id, Function.identity())));
+	}
+
+	private ProcessError existsPassivated(String id) {
+		return new ProcessError(id, null, Reason.ALREADY_STARTED,
+				"Process '%s' of hub '%s' exists already, and is passivated. Stop it first, or start without checkExisting"
+					.formatted(id, this.context.hubId()));
 	}
 
 	private CompletionStage<StartResult> requestStart(List<StoredSpec> stored, StartOptions options, boolean retrying,

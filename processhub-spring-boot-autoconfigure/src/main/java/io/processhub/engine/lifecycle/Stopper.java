@@ -113,7 +113,8 @@ public final class Stopper {
 	}
 
 	private CompletionStage<StopResult> stopActive(Collection<String> ids, long deadline) {
-		return stopWithQuorum(ids, (id) -> new SlotOperation.Remove(id, 0), (record) -> true, deadline);
+		return stopWithQuorum(ids, (id) -> new SlotOperation.Remove(id, 0), (record) -> true,
+				this.stored::removeStopped, deadline);
 	}
 
 	/**
@@ -122,12 +123,12 @@ public final class Stopper {
 	 * delete the changes that the other side has acknowledged until then.
 	 */
 	private CompletionStage<StopResult> stopWithQuorum(Collection<String> ids, Function<String, SlotOperation> removal,
-			Predicate<ProcessRecord> applies, long deadline) {
+			Predicate<ProcessRecord> applies, RowUpdate rows, long deadline) {
 		if (ids.stream().noneMatch(this::isReplicated)) {
-			return stop(ids, removal, applies, deadline);
+			return stop(ids, removal, applies, rows, deadline);
 		}
 		CompletableFuture<CompletionStage<StopResult>> sent = this.quorum.confirm(deadline)
-			.thenApply((confirmed) -> stop(ids, removal, applies, deadline))
+			.thenApply((confirmed) -> stop(ids, removal, applies, rows, deadline))
 			.toCompletableFuture();
 		ids.forEach((id) -> this.unsentRemovals.put(id, sent));
 		return sent.whenComplete((result, failure) -> ids.forEach((id) -> this.unsentRemovals.remove(id, sent)))
@@ -207,7 +208,7 @@ public final class Stopper {
 	 */
 	CompletionStage<StopResult> withdraw(Collection<String> ids, long token, long deadline) {
 		return stop(ids, (id) -> new SlotOperation.RemoveIncarnation(id, token),
-				(record) -> record.incarnation() == token, deadline);
+				(record) -> record.incarnation() == token, this.stored::removeStopped, deadline);
 	}
 
 	/**
@@ -218,9 +219,36 @@ public final class Stopper {
 	 * @param deadline the deadline on the monotonic clock
 	 */
 	public CompletionStage<StopResult> withdraw(Map<String, Long> incarnations, long deadline) {
+		return withdraw(incarnations, this.stored::removeStopped, deadline);
+	}
+
+	/**
+	 * Stop processes that are missing from their declared set, but keep their stored
+	 * state for a later start. The state is protected first, in case this node ends
+	 * before it has updated the rows.
+	 * @param deadline the deadline on the monotonic clock
+	 */
+	public CompletionStage<StopResult> unlist(List<ProcessRecord> records, long deadline) {
+		Map<String, Long> incarnations = new HashMap<>();
+		records.forEach((record) -> incarnations.put(record.id(), record.incarnation()));
+		return TimeLimit.withDirectoryDeadline(this.context, this.stored.protectState(records), deadline)
+			.thenCompose((marked) -> withdraw(incarnations, this.stored::keepUnlisted, deadline));
+	}
+
+	/**
+	 * Delete the state that was kept for unlisted processes, if they are about to start
+	 * with another type.
+	 * @param deadline the deadline on the monotonic clock
+	 * @return the errors of the processes that must not start
+	 */
+	public CompletionStage<List<ProcessError>> prepareListing(List<StoredSpec> specs, long deadline) {
+		return TimeLimit.withDirectoryDeadline(this.context, this.stored.removeUnlistedOfOtherTypes(specs), deadline);
+	}
+
+	private CompletionStage<StopResult> withdraw(Map<String, Long> incarnations, RowUpdate rows, long deadline) {
 		return stopWithQuorum(incarnations.keySet(),
 				(id) -> new SlotOperation.RemoveIncarnation(id, incarnations.getOrDefault(id, 0L)),
-				(record) -> incarnations.getOrDefault(record.id(), 0L) == record.incarnation(), deadline);
+				(record) -> incarnations.getOrDefault(record.id(), 0L) == record.incarnation(), rows, deadline);
 	}
 
 	/**
@@ -235,18 +263,17 @@ public final class Stopper {
 		return remove(ids, (id) -> new SlotOperation.RemoveIncarnation(id, token),
 				(record) -> record.incarnation() == token)
 			.thenAccept((removed) -> {
-				this.stored.startsRolledBack(removed.records());
+				this.stored.protectState(removed.records());
 				stopInstances(removed, deadline);
 			});
 	}
 
 	private CompletionStage<StopResult> stop(Collection<String> ids, Function<String, SlotOperation> removal,
-			Predicate<ProcessRecord> applies, long deadline) {
+			Predicate<ProcessRecord> applies, RowUpdate rows, long deadline) {
 		return TimeLimit.withDirectoryDeadline(this.context, remove(ids, removal, applies), deadline)
 			.thenCompose((removed) -> {
 				CompletionStage<List<ProcessError>> unstored = TimeLimit.withDirectoryDeadline(this.context,
-						this.stored.removeStopped(removed.records(), TimeLimit.remaining(this.context, deadline)),
-						deadline);
+						rows.apply(removed.records(), TimeLimit.remaining(this.context, deadline)), deadline);
 				return stopInstances(removed, deadline).thenCombine(unstored, Stopper::withErrors);
 			});
 	}
@@ -433,6 +460,16 @@ public final class Stopper {
 		// malformed request has no effect
 		removals.forEach(this.registry::apply);
 		return this.supervisor.stop(epochs, StopReason.STOPPED);
+	}
+
+	/**
+	 * Updates the store for processes whose records have been removed.
+	 */
+	@FunctionalInterface
+	private interface RowUpdate {
+
+		CompletionStage<List<ProcessError>> apply(Collection<ProcessRecord> records, Duration timeout);
+
 	}
 
 	/**

@@ -31,7 +31,6 @@ import io.processhub.engine.rows.StoreRequests;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.ProcessStore;
-import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 
@@ -190,7 +189,7 @@ public final class AbsentRecipients {
 				heads.put(id, Head.MESSAGE);
 			}
 			else if (processes.contains(hub, id)) {
-				heads.put(id, needsRegularStart(processes, id) ? Head.MESSAGE : Head.OUTCOME);
+				heads.put(id, Head.OUTCOME);
 			}
 			else {
 				discards.put(id, () -> this.messages.discard(hub, first.id(), outcome));
@@ -217,16 +216,6 @@ public final class AbsentRecipients {
 	static String whyMissing(String id) {
 		return (TaskType.nameOf(id) != null) ? "has no @HubTask method on this node"
 				: "does not exist, and matches no 'onDemand' pattern. Start the process, or drop the message if the id is wrong";
-	}
-
-	/**
-	 * Return whether a process is passivated although its type has no idle time, for
-	 * example after a start that timed out. Only a regular start activates such a
-	 * process.
-	 */
-	private boolean needsRegularStart(ProcessStore processes, String id) {
-		ProcessType type = OnDemand.find(this.context.types().values(), id);
-		return type != null && type.idle(id) == null && !processes.asleep(this.context.hubId(), List.of(id)).isEmpty();
 	}
 
 	/**

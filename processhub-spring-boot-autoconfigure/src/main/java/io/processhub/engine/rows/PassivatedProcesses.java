@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.ProcessError;
 import io.processhub.StopResult;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
@@ -28,6 +29,7 @@ import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.support.HubContext;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StoredProcess;
 import io.processhub.store.StoredState;
@@ -38,9 +40,9 @@ import io.processhub.time.Backoff;
 
 /**
  * Manages passivated processes, which have been idle for a while and exist only in the
- * store. The processes of an on-demand type without an idle timeout can also be stopped
- * and activated for their reminders, because an earlier version of the application may
- * have passivated them.
+ * store. An on-demand type without an idle timeout can have such processes too, because
+ * an earlier version of the application may have passivated them. Any stored type can
+ * have {@linkplain UnlistedRows unlisted} processes.
  */
 public final class PassivatedProcesses {
 
@@ -84,20 +86,26 @@ public final class PassivatedProcesses {
 	 * Return whether any process type can have passivated processes in the store.
 	 */
 	public boolean isEnabled() {
+		return this.store.isUsed();
+	}
+
+	/**
+	 * Return whether any passivated process can be activated by its reminders.
+	 */
+	public boolean hasOnDemandTypes() {
 		return this.used;
 	}
 
 	/**
-	 * Return the names of the types that can have passivated processes in the store.
-	 * Types without an idle timeout count only if there are no others, because nodes of
-	 * release {@code 841127b0} do not activate processes on behalf of such a type.
+	 * Return the names of the types that make this node eligible to poll for due rows. A
+	 * node with on-demand types cannot leave their reminders to a node without them.
 	 */
 	public List<String> types() {
-		List<ProcessType> all = this.types.values().stream().filter(PassivatedProcesses::isStoredOnDemand).toList();
-		List<ProcessType> idle = all.stream()
-			.filter((type) -> type.onDemand() != null && type.onDemand().idle() != null)
+		return this.types.values()
+			.stream()
+			.filter((type) -> this.used ? isStoredOnDemand(type) : type.isStored())
+			.map(ProcessType::name)
 			.toList();
-		return (idle.isEmpty() ? all : idle).stream().map(ProcessType::name).toList();
 	}
 
 	private boolean mayPassivate(String id) {
@@ -128,12 +136,35 @@ public final class PassivatedProcesses {
 	}
 
 	/**
-	 * Return the specs of those of the given processes that are passivated. Types without
-	 * an idle timeout are skipped, which saves a round trip in the first call to each id.
+	 * Delete the rows of passivated processes that have nothing to remember, unless they
+	 * have been activated since. No tombstone remains, because the processes have not
+	 * been stopped. A row that cannot be deleted does no harm, so there is no retry.
+	 */
+	public CompletionStage<?> forget(List<ProcessRecord> records) {
+		return this.store.skippingLocked(records, (store, some) -> {
+			store.remove(this.context.hubId(),
+					some.stream()
+						.map((record) -> new RemoveRequest(record.id(), record.incarnation(), record.epoch(), 0))
+						.toList());
+			return List.of();
+		}).exceptionally((failure) -> List.of());
+	}
+
+	/**
+	 * Return the specs of those of the given on-demand processes that are passivated, but
+	 * not unlisted.
 	 */
 	public CompletionStage<List<StoredSpec>> find(Collection<String> ids) {
-		List<String> wanted = this.used ? ids.stream().filter(this::mayPassivate).toList() : List.of();
-		return lookUp(wanted).thenApply(this::read);
+		return lookUp(ids.stream().filter(this::mayBePassivated).toList())
+			.thenApply((rows) -> read(rows.stream().filter((row) -> !UnlistedRows.isUnlisted(row)).toList()));
+	}
+
+	/**
+	 * Return the specs with which a message starts the given on-demand processes, for
+	 * those that are passivated or unlisted.
+	 */
+	public CompletionStage<List<StoredSpec>> findForMessages(Collection<String> ids) {
+		return lookUp(ids.stream().filter(this::mayBePassivated).toList()).thenApply(this::read);
 	}
 
 	/**
@@ -156,7 +187,7 @@ public final class PassivatedProcesses {
 		return this.store.isUsed() && ((type != null && type.isStored()) || mayBePassivated(spec.id()));
 	}
 
-	private CompletionStage<List<StoredProcess>> lookUp(List<String> ids) {
+	CompletionStage<List<StoredProcess>> lookUp(List<String> ids) {
 		return this.store.retryForCaller(this.lookups, ids, (store, some) -> store.asleep(this.context.hubId(), some),
 				(part) -> CompletableFuture.completedStage(part.results()));
 	}
@@ -178,26 +209,42 @@ public final class PassivatedProcesses {
 
 	/**
 	 * Return up to {@code limit} passivated processes whose reminders are due. A process
-	 * whose spec cannot be read is postponed.
+	 * whose spec cannot be read is postponed. An unlisted process is removed instead,
+	 * because it is due at the end of its retention.
 	 * @return completes with the processes; fails if the store does not respond
 	 */
 	public CompletionStage<List<Due>> due(int limit) {
 		Instant now = now();
 		return this.store.attempt((store) -> store.due(this.context.hubId(), now, limit)).thenApply((processes) -> {
 			List<Due> due = new ArrayList<>();
-			List<SleepRequest> unreadable = new ArrayList<>();
+			List<SleepRequest> postponed = new ArrayList<>();
 			processes.forEach((process) -> {
+				if (UnlistedRows.isUnlisted(process)) {
+					// A removal that fails must not block the other due processes
+					postponed.add(new SleepRequest(process.id(), process.epoch(), retryTime()));
+					return;
+				}
 				try {
 					due.add(new Due(this.specs.read(process.id(), process.spec()), process.epoch()));
 				}
 				catch (RuntimeException ex) {
 					this.store.projected().warnSkipped(process.id(), "spec", ex);
-					unreadable.add(new SleepRequest(process.id(), process.epoch(), retryTime()));
+					postponed.add(new SleepRequest(process.id(), process.epoch(), retryTime()));
 				}
 			});
-			passivate(unreadable);
+			passivate(postponed).whenComplete(
+					(done, failure) -> removeUnlisted(processes.stream().filter(UnlistedRows::isUnlisted).toList()));
 			return due;
 		});
+	}
+
+	/**
+	 * Remove the rows of unlisted processes. A process that has been started again has
+	 * another incarnation, and is not affected.
+	 */
+	CompletionStage<List<ProcessError>> removeUnlisted(List<StoredProcess> rows) {
+		return rows.isEmpty() ? CompletableFuture.completedStage(List.of()) : this.store.remover()
+			.remove(rows.stream().map((row) -> new RemoveRequest(row.id(), row.incarnation(), 0, 0)).toList());
 	}
 
 	/**
@@ -229,12 +276,11 @@ public final class PassivatedProcesses {
 	}
 
 	/**
-	 * Remove those of the given processes that are passivated.
+	 * Remove those of the given processes that are passivated or unlisted.
 	 * @return completes with the removed processes, and an error for each failed
 	 * projection
 	 */
-	public CompletionStage<StopResult> remove(Collection<String> ids) {
-		List<String> wanted = ids.stream().filter(this::mayBePassivated).toList();
+	public CompletionStage<StopResult> remove(List<String> wanted) {
 		if (this.store.projected().isUsed()) {
 			return this.store.remover().removeIf(wanted, (process, passivated) -> passivated);
 		}
@@ -300,7 +346,7 @@ public final class PassivatedProcesses {
 		String hub = this.context.hubId();
 		return this.store.retryUntilDone(records, (store, some) -> {
 			// Activate them once more, because their state may have reminders
-			TombstonedRows.passivate(store, hub,
+			store.sleep(hub,
 					some.stream()
 						.map((record) -> new SleepRequest(record.id(), record.epoch(),
 								mayPassivate(record.id()) ? now().plus(BACKOFF.maxDelay()) : null))

@@ -108,7 +108,7 @@ public final class StoreCatalog {
 
 	private StoredProcessInfo info(ListedProcess row) {
 		StoredSpec spec = this.specs.read(row.process().id(), row.process().spec());
-		Instant wakeAt = row.asleep() ? row.wakeAt()
+		Instant wakeAt = UnlistedRows.isUnlisted(row.process()) ? null : row.asleep() ? row.wakeAt()
 				: SnapshotFormat.fromColumns(new StoredState(1, null, row.calls())).wakeAt();
 		return new StoredProcessInfo(spec.id(), TypeNames.currentOf(spec.type(), this.context.types()), spec.tag(),
 				row.asleep(), row.process().node(), OpenRequest.NEVER.equals(wakeAt) ? null : wakeAt, row.changedAt());

@@ -160,10 +160,12 @@ final class StoreTaker {
 		StoredSpec spec = activation.spec();
 		// If a reminder activated this process, tell the store WOKEN even if this start
 		// is a failover. The node that activated it may have been lost before it updated
-		// the row
-		TakeCause cause = HubContext.isActivationToken(incarnation) ? TakeCause.WOKEN : cause(activation);
+		// the row. A process that brings a state has run, perhaps on a node without rows
+		StateSave copy = copy(activation);
+		TakeCause cause = (copy == null && HubContext.isActivationToken(incarnation)) ? TakeCause.WOKEN
+				: cause(activation);
 		return new TakeRequest(spec.id(), Slots.of(spec.id()), incarnation, activation.epoch(),
-				this.context.node().name(), spec(activation.type(), spec), cause, copy(activation));
+				this.context.node().name(), spec(activation.type(), spec), cause, copy);
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +30,7 @@ import io.processhub.ProcessUnavailableException;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
+import io.processhub.directory.StoredSpec;
 import io.processhub.engine.database.BatchSender;
 import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.protocol.MessageKind;
@@ -93,6 +95,12 @@ public final class StoredProcesses {
 
 	private final RowForwarder removalForwarder;
 
+	private final UnlistedRows unlisted;
+
+	private final RowForwarder unlistingForwarder;
+
+	private final Nodes nodes;
+
 	private final BatchSender<Activation, StoreTaker.TakeOutcome> takes;
 
 	private final StaleRowCleaner staleRows;
@@ -107,6 +115,15 @@ public final class StoredProcesses {
 			Requests requests, Map<String, ProcessType> types, StoreRequests store, BusyIds busy,
 			Function<Activation, @Nullable StateSave> unsavedState, PassivatedProcesses passivated,
 			StateTranscoder states) {
+		this(context, registry, directory, nodes, requests, types, store, busy, unsavedState, passivated, states,
+				Duration.ofDays(7));
+	}
+
+	public StoredProcesses(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
+			Requests requests, Map<String, ProcessType> types, StoreRequests store, BusyIds busy,
+			Function<Activation, @Nullable StateSave> unsavedState, PassivatedProcesses passivated,
+			StateTranscoder states, Duration keepRemoved) {
+		this.nodes = nodes;
 		this.passivated = passivated;
 		this.context = context;
 		this.registry = registry;
@@ -123,6 +140,8 @@ public final class StoredProcesses {
 		this.metadata = new MetadataWriter(context, registry, directory, nodes, store, this.taker);
 		this.metadataForwarder = new RowForwarder(context, nodes, requests, MessageKind.STORE_METADATA, this.metadata);
 		this.removalForwarder = new RowForwarder(context, nodes, requests, MessageKind.REMOVE_ROWS, store.remover());
+		this.unlisted = new UnlistedRows(context, store, this.taker, keepRemoved);
+		this.unlistingForwarder = new RowForwarder(context, nodes, requests, MessageKind.UNLIST_ROWS, this.unlisted);
 	}
 
 	/**
@@ -262,7 +281,7 @@ public final class StoredProcesses {
 			this.taker.taken(id);
 
 			boolean woken = !result.created() && isStart(activation)
-					&& this.passivated.activationBegan(activation, state);
+					&& (this.passivated.activationBegan(activation, state) || isListedAgain(activation, state));
 			Activation ready = activation.withLoadedState(SnapshotFormat.write(state));
 			taken.activations().add(woken ? ready.withCause(ProcessStart.WOKEN) : ready);
 		}
@@ -274,6 +293,13 @@ public final class StoredProcesses {
 	 */
 	private static boolean isStart(Activation activation) {
 		return StoreTaker.cause(activation) != TakeCause.CONTINUED;
+	}
+
+	/**
+	 * Return whether a member of a declared set continues with a state that was kept.
+	 */
+	private static boolean isListedAgain(Activation activation, StoredState state) {
+		return activation.spec().tag() != null && (state.state() != null || state.calls() != null);
 	}
 
 	private long incarnation(Activation activation) {
@@ -385,12 +411,58 @@ public final class StoredProcesses {
 	}
 
 	/**
-	 * Mark the tombstones of processes whose starts were rolled back, so that
-	 * {@link TombstonedRows} keeps the state in their rows instead of deleting it.
-	 * @param processes the records that were removed from the directory
+	 * Keep the rows of processes that {@code ensure} has stopped. The rows of a type that
+	 * only some nodes store may be outdated, and are removed instead.
+	 * @param processes the records of the processes, with the revisions of their removal
+	 * @see UnlistedRows
 	 */
-	public void startsRolledBack(Collection<ProcessRecord> processes) {
-		new TimedOutStarts(this.directory)
+	public CompletionStage<List<ProcessError>> keepUnlisted(Collection<ProcessRecord> processes, Duration timeout) {
+		List<ProcessRecord> kept = new ArrayList<>();
+		List<ProcessRecord> removed = new ArrayList<>();
+		List<ProcessRecord> others = new ArrayList<>();
+		for (ProcessRecord record : processes) {
+			String type = record.spec().type();
+			if (!this.types.containsKey(type)) {
+				others.add(record);
+			}
+			else {
+				((isStored(type) && this.nodes.cluster().stores(type)) ? kept : removed).add(record);
+			}
+		}
+		return this.unlisted.apply(kept)
+			.thenCombine(removeEnded(removed), Lists::concat)
+			.thenCombine(this.unlistingForwarder.forward(others, timeout), Lists::concat);
+	}
+
+	public RowForwarder unlistingForwarder() {
+		return this.unlistingForwarder;
+	}
+
+	/**
+	 * Remove the kept rows of unlisted processes that are about to start with another
+	 * type, which cannot read their state.
+	 */
+	public CompletionStage<List<ProcessError>> removeUnlistedOfOtherTypes(List<StoredSpec> starting) {
+		Map<String, ProcessType> wanted = new HashMap<>();
+		starting.stream()
+			.filter((spec) -> isStored(spec.type()))
+			.forEach((spec) -> wanted.put(spec.id(), Objects.requireNonNull(this.types.get(spec.type()))));
+		return this.passivated.lookUp(List.copyOf(wanted.keySet()))
+			.thenCompose((rows) -> this.passivated.removeUnlisted(rows.stream()
+				.filter((row) -> UnlistedRows.isUnlisted(row) && !Objects.requireNonNull(wanted.get(row.id()))
+					.names()
+					.all()
+					.contains(this.specs.read(row.id(), row.spec()).type()))
+				.toList()));
+	}
+
+	/**
+	 * Mark the tombstones of processes that are unlisted or whose starts were rolled
+	 * back, so that {@link TombstonedRows} keeps the state in their rows instead of
+	 * deleting it.
+	 */
+	public CompletionStage<?> protectState(Collection<ProcessRecord> processes) {
+		return new TimedOutStarts(this.directory)
 			.mark(processes.stream().filter((record) -> mayBeStored(record.spec().type())).toList());
 	}
 

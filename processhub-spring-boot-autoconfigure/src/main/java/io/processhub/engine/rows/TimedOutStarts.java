@@ -6,6 +6,7 @@
 package io.processhub.engine.rows;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.processhub.directory.ProcessRecord;
@@ -16,11 +17,12 @@ import io.processhub.engine.records.DirectoryClient;
  * Marks a tombstone in the directory as the result of a start that has timed out, rather
  * than of a stop. The row of a stopped process is deleted. A timed-out start, however,
  * may have taken an existing row whose state must be kept: an orphaned row, or the row of
- * a process on the other side of a network partition.
+ * a process on the other side of a network partition. The tombstone of an
+ * {@linkplain UnlistedRows unlisted} process is marked for the same reason.
  * <p>
  * The marker is a second tombstone for the same process id, whose incarnation number is
- * the bitwise complement of the real one. Because it is an ordinary tombstone, nodes of
- * all releases can store it, and it expires together with the first one.
+ * the bitwise complement of the real one. Because it is an ordinary tombstone, it expires
+ * together with the first one.
  */
 final class TimedOutStarts {
 
@@ -30,12 +32,11 @@ final class TimedOutStarts {
 		this.directory = directory;
 	}
 
-	void mark(List<ProcessRecord> withdrawn) {
-		if (!withdrawn.isEmpty()) {
-			this.directory.change(withdrawn.stream()
-				.<SlotOperation>map((record) -> new SlotOperation.MarkRemoved(record.id(), marker(record)))
-				.toList());
-		}
+	CompletionStage<?> mark(List<ProcessRecord> withdrawn) {
+		return withdrawn.isEmpty() ? CompletableFuture.completedStage(null)
+				: this.directory.change(withdrawn.stream()
+					.<SlotOperation>map((record) -> new SlotOperation.MarkRemoved(record.id(), marker(record)))
+					.toList());
 	}
 
 	CompletionStage<Boolean> isMarked(ProcessRecord record) {

@@ -16,8 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.ProcessRecord;
@@ -41,12 +39,10 @@ import io.processhub.wire.WireException;
  * <ul>
  * <li>The process may be passivated when idle.</li>
  * <li>The row has a state, and the tombstone comes from a {@linkplain TimedOutStarts
- * start that has timed out}.</li>
+ * start that has timed out} or from an {@linkplain UnlistedRows unlisted} process.</li>
  * </ul>
  */
 final class TombstonedRows {
-
-	private static final Log logger = LogFactory.getLog(TombstonedRows.class);
 
 	/**
 	 * The time that a removal which is still being retried gets before its process
@@ -107,7 +103,7 @@ final class TombstonedRows {
 			this.store.projected().listener().afterRemoval(removals.stream().map(RemoveRequest::id).toList());
 		}
 		if (!passivations.isEmpty()) {
-			passivate(store, this.context.hubId(), passivations);
+			store.sleep(this.context.hubId(), passivations);
 		}
 	}
 
@@ -123,15 +119,6 @@ final class TombstonedRows {
 		}
 		catch (UnsupportedOperationException | WireException ex) {
 			return earliest;
-		}
-	}
-
-	static void passivate(ProcessStore store, String hub, List<SleepRequest> requests) {
-		try {
-			store.sleep(hub, requests);
-		}
-		catch (UnsupportedOperationException ex) {
-			logger.debug("The store cannot passivate processes, so their rows remain marked as running", ex);
 		}
 	}
 
