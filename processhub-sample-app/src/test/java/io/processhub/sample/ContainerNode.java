@@ -52,13 +52,14 @@ final class ContainerNode extends SampleClient {
 	 * @return the node
 	 */
 	static ContainerNode create(int number, List<String> members, DockerNetworks networks, List<String> args) {
-		List<String> command = new ArrayList<>(
-				List.of("java", "-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", "/sample.jar",
-						"--spring.profiles.active=memory", "--server.address=0.0.0.0", "--server.port=" + HTTP_PORT,
-						"--processhub.node-name=" + DockerNetworks.name(number),
-						"--processhub.cluster.interface=" + networks.address(number),
-						"--processhub.cluster.members=" + String.join(",", members),
-						"--processhub.cluster.port-auto-increment=false"));
+		List<String> command = new ArrayList<>(List.of("java", "-Xmx192m", "-XX:+UseSerialGC",
+				"-XX:TieredStopAtLevel=1", "-Dprocesshub.cluster.ssl.mode=off",
+				"-Dprocesshub.hubs.default.partition-tolerance.strategy=divergence", "-jar", "/sample.jar",
+				"--spring.profiles.active=memory", "--server.address=0.0.0.0", "--server.port=" + HTTP_PORT,
+				"--processhub.node-name=" + DockerNetworks.name(number),
+				"--processhub.cluster.interface=" + networks.address(number),
+				"--processhub.cluster.members=" + String.join(",", members),
+				"--processhub.cluster.port-auto-increment=false"));
 		command.addAll(args);
 		Container container = new Container(number, networks);
 		container.withCommand(command.toArray(String[]::new));

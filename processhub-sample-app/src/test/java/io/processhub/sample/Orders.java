@@ -61,7 +61,7 @@ final class Orders {
 	 * @param args further arguments
 	 */
 	void useDns(String... args) {
-		provide("memory", List.of(dnsProperties()), args);
+		provide("memory", List.of(unprotected(), dnsProperties()), args);
 	}
 
 	/**
@@ -84,7 +84,7 @@ final class Orders {
 
 	void useApiWithoutRights(String... args) {
 		String common = Manual.example("service-dns:").replaceFirst(" *service-dns:.*\n", "");
-		provide("memory", List.of(this.cluster.write("common.yml", common),
+		provide("memory", List.of(unprotected(), this.cluster.write("common.yml", common),
 				this.cluster.write("api.yml", Manual.example("service-name:"))), args);
 	}
 
@@ -94,6 +94,13 @@ final class Orders {
 	void useDatabase(String url) {
 		provide("default", List.of(this.cluster.write("jdbc.yml", Manual.example("discovery: jdbc"))),
 				"--spring.datasource.url=" + url);
+	}
+
+	private Path unprotected() {
+		return this.cluster.write("unprotected.properties", """
+				processhub.cluster.ssl.mode=off
+				processhub.hubs.default.partition-tolerance.strategy=divergence
+				""");
 	}
 
 	private Path dnsProperties() {

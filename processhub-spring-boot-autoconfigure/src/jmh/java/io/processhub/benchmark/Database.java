@@ -33,8 +33,8 @@ final class Database implements AutoCloseable {
 
 	Database(Path directory, boolean h2) {
 		this.server = h2 ? null : postgresql();
-		this.url = (this.server != null) ? this.server.url() : "jdbc:h2:file:"
-				+ directory.toAbsolutePath().resolve("h2-" + System.nanoTime()) + ";AUTO_SERVER=TRUE";
+		this.url = (this.server != null) ? this.server.url()
+				: "jdbc:h2:file:" + directory.toAbsolutePath().resolve("h2-" + System.nanoTime()) + ";AUTO_SERVER=TRUE";
 	}
 
 	private static @Nullable DatabaseServer postgresql() {
@@ -47,10 +47,11 @@ final class Database implements AutoCloseable {
 	}
 
 	/**
-	 * Return what a node must be told to keep its processes here.
+	 * Return what a node must be told to keep its processes here. The nodes use the same
+	 * discovery as without a database, so that only the store differs.
 	 */
 	List<String> arguments() {
-		return List.of("--processhub.store.type=jdbc", "--processhub.store.jdbc.initialize-schema=always",
+		return List.of("--processhub.store.type=jdbc", "--processhub.cluster.discovery=tcp-ip",
 				"--spring.datasource.url=" + this.url);
 	}
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -59,8 +60,9 @@ class AheadOfTimeTests {
 	void discoveryThroughTheDatabaseIsChosenAtRunTime() throws Exception {
 		Path[] generated = { generate(StoreApplication.class), this.directory.resolve("resources") };
 		String aot = "-Dspring.aot.enabled=true";
-		assertThat(run(StoreApplication.class, List.of(aot), generated)).isEmpty();
-		assertThat(run(StoreApplication.class, List.of(aot, "-Dprocesshub.cluster.discovery=jdbc"), generated))
+		assertThat(run(StoreApplication.class, List.of(aot, "-Dprocesshub.cluster.discovery=none"), generated))
+			.containsExactly("Seen: 0 in PROCESSHUB_MEMBER_LIST", "Seen: 1 in PROCESSHUB_NODE");
+		assertThat(run(StoreApplication.class, List.of(aot), generated))
 			.containsExactly("Seen: 1 in PROCESSHUB_MEMBER_LIST", "Seen: 1 in PROCESSHUB_NODE");
 	}
 

@@ -28,7 +28,7 @@ final class StoreApplication {
 
 	public static void main(String[] args) {
 		try (ConfigurableApplicationContext context = SpringApplication.run(StoreApplication.class,
-				"--processhub.store.type=jdbc", "--spring.main.web-application-type=none")) {
+				"--spring.main.web-application-type=none")) {
 			context.getBean(StoreApplication.class).printSizes(new JdbcTemplate(context.getBean(DataSource.class)));
 		}
 	}

@@ -50,8 +50,8 @@ final class SingleNode {
 	static ConfigurableApplicationContext run(boolean measured) {
 		return new SpringApplicationBuilder(SingleNode.class).web(WebApplicationType.NONE)
 			.bannerMode(Banner.Mode.OFF)
-			.properties(Map.of("processhub.cluster.discovery", "none", "logging.level.root", "WARN",
-					"spring.autoconfigure.exclude",
+			.properties(Map.of("processhub.store.type", "none", "processhub.cluster.discovery", "none",
+					"logging.level.root", "WARN", "spring.autoconfigure.exclude",
 					measured ? "" : ProcessHubMetricsAutoConfiguration.class.getName()))
 			.run();
 	}

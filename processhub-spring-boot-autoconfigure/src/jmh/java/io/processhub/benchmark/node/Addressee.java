@@ -16,7 +16,7 @@ import io.processhub.annotation.ProcessState;
  * A stored process that knows when it was last changed.
  */
 @HubProcess(value = Addressee.TYPE, onDemand = Addressee.TYPE + "*", durable = Durability.STORE)
-@ConditionalOnProperty("processhub.store.type")
+@ConditionalOnProperty(name = "processhub.store.type", havingValue = "jdbc")
 public class Addressee {
 
 	public static final String TYPE = "addressee";

@@ -26,7 +26,9 @@ public class BenchmarkApplication {
 
 	public static void main(String[] args) {
 		Driver.endWithIt();
-		new SpringApplicationBuilder(BenchmarkApplication.class).web(WebApplicationType.NONE).run(args);
+		new SpringApplicationBuilder(BenchmarkApplication.class).web(WebApplicationType.NONE)
+			.properties("processhub.store.type=none")
+			.run(args);
 	}
 
 	@Bean

@@ -77,7 +77,7 @@ abstract class DurableCounter implements HandoverAware<DurableCounter.State> {
 	}
 
 	@HubProcess(value = "durable-store", durable = Durability.STORE)
-	@ConditionalOnProperty("processhub.store.type")
+	@ConditionalOnProperty(name = "processhub.store.type", havingValue = "jdbc")
 	static class InStore extends DurableCounter {
 
 	}

@@ -20,7 +20,7 @@ import io.processhub.process.ProcessContext;
  * when it has nothing to add.
  */
 @HubProcess(value = "sleeper", onDemand = "sleeper*", idle = "60s", durable = Durability.STORE)
-@ConditionalOnProperty("processhub.store.type")
+@ConditionalOnProperty(name = "processhub.store.type", havingValue = "jdbc")
 class Sleeper implements HandoverAware<Long> {
 
 	private long value;

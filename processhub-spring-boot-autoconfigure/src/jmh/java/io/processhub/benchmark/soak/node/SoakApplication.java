@@ -27,7 +27,9 @@ public class SoakApplication {
 
 	public static void main(String[] args) {
 		Driver.endWithIt();
-		new SpringApplicationBuilder(SoakApplication.class).web(WebApplicationType.NONE).run(args);
+		new SpringApplicationBuilder(SoakApplication.class).web(WebApplicationType.NONE)
+			.properties("processhub.store.type=none")
+			.run(args);
 	}
 
 }
