@@ -5,6 +5,7 @@
 
 package io.processhub.autoconfigure;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnThreading;
 import org.springframework.boot.thread.Threading;
@@ -12,9 +13,12 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import io.processhub.autoconfigure.bind.PropertyChecks;
+import io.processhub.autoconfigure.threads.H2FileInterruptPolicy;
+import io.processhub.autoconfigure.threads.H2Files;
 import io.processhub.autoconfigure.threads.HubExecutors;
 import io.processhub.autoconfigure.threads.SystemHubScheduler;
 import io.processhub.time.HubScheduler;
+import io.processhub.work.InterruptPolicy;
 
 /**
  * Configuration for the executors and the scheduler of the hubs.
@@ -25,17 +29,25 @@ class HubThreadConfiguration {
 	@Bean
 	@ConditionalOnThreading(Threading.PLATFORM)
 	@ConditionalOnMissingBean(HubExecutors.class)
-	HubExecutors processHubExecutors(ProcessHubProperties properties, HubScheduler scheduler) {
+	HubExecutors processHubExecutors(ProcessHubProperties properties, HubScheduler scheduler,
+			InterruptPolicy interrupts) {
 		Integer workerThreads = properties.executor().workerThreads();
 		PropertyChecks.atLeast("processhub.executor.worker-threads", workerThreads, 1);
-		return HubExecutors.platformThreads((workerThreads != null) ? workerThreads : defaultThreads(), scheduler);
+		return HubExecutors.platformThreads((workerThreads != null) ? workerThreads : defaultThreads(), scheduler,
+				interrupts);
 	}
 
 	@Bean
 	@ConditionalOnThreading(Threading.VIRTUAL)
 	@ConditionalOnMissingBean(HubExecutors.class)
-	HubExecutors processHubVirtualThreadExecutors(HubScheduler scheduler) {
-		return HubExecutors.virtualThreads(defaultThreads(), scheduler);
+	HubExecutors processHubVirtualThreadExecutors(HubScheduler scheduler, InterruptPolicy interrupts) {
+		return HubExecutors.virtualThreads(defaultThreads(), scheduler, interrupts);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(InterruptPolicy.class)
+	H2FileInterruptPolicy processHubInterruptPolicy(BeanFactory beanFactory) {
+		return new H2FileInterruptPolicy(() -> H2Files.isAnyIn(beanFactory));
 	}
 
 	@Bean

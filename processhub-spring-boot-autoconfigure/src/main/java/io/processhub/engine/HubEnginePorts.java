@@ -6,7 +6,6 @@
 package io.processhub.engine;
 
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadFactory;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
@@ -22,6 +21,7 @@ import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.time.HubScheduler;
+import io.processhub.work.UserThreads;
 
 /**
  * The ports of a hub engine: the interfaces through which it accesses the cluster,
@@ -35,7 +35,8 @@ import io.processhub.time.HubScheduler;
  * @param scheduler provides the clock and timers
  * @param workers runs user code, which may block
  * @param background runs the hub's internal tasks, which do not block
- * @param loopThreads creates the threads of background processes ({@code HubRunnable})
+ * @param userThreads creates the threads of background processes ({@code HubRunnable}),
+ * and interrupts user code
  * @param random a thread-safe source of random numbers
  * @param load measures the load of this node
  * @param monitor records the activity of the hub on this node
@@ -47,8 +48,12 @@ import io.processhub.time.HubScheduler;
  * @param memory the memory budget that the queues of all hubs on this node share
  */
 public record HubEnginePorts(Membership membership, Directory directory, Messaging messaging, Broadcast broadcast,
-		PayloadCodec codec, HubScheduler scheduler, Executor workers, Executor background, ThreadFactory loopThreads,
+		PayloadCodec codec, HubScheduler scheduler, Executor workers, Executor background, UserThreads userThreads,
 		RandomGenerator random, LoadSource load, HubMonitor monitor, HubObservations observations,
 		Propagation propagation, Executor continuations, @Nullable HubEngineStore store, MemoryBudget memory) {
+
+	UserThreads loopThreads() {
+		return this.userThreads;
+	}
 
 }

@@ -48,7 +48,9 @@ import io.processhub.store.StoredProcess;
 import io.processhub.strategy.partition.Divergence;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.HubScheduler;
+import io.processhub.work.InterruptPolicy;
 import io.processhub.work.LongRunningThreads;
+import io.processhub.work.UserThreads;
 import io.processhub.work.WorkerThreads;
 
 /**
@@ -88,7 +90,9 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 
 	private final Executor executor;
 
-	private final ThreadFactory loopThreads;
+	private final InterruptPolicy interrupts;
+
+	private final UserThreads userThreads;
 
 	/**
 	 * Create a new {@code InMemoryEngineFactory}.
@@ -100,7 +104,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	InMemoryEngineFactory(TaskTracker work, HubScheduler scheduler, HubObservations observations,
 			Propagation propagation, List<String> deserializationAllowed, @Nullable ClassLoader classLoader,
 			boolean virtual, ProcessStore store, @Nullable MessagePolicy messages,
-			@Nullable SerializationFailures failures) {
+			@Nullable SerializationFailures failures, InterruptPolicy interrupts) {
 		this.failures = failures;
 		this.messages = messages;
 		this.store = store;
@@ -114,7 +118,8 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 		this.classLoader = classLoader;
 		ThreadFactory platform = WorkerThreads.platform(THREADS);
 		ThreadFactory workers = virtual ? WorkerThreads.virtual(THREADS) : platform;
-		this.loopThreads = virtual ? LongRunningThreads.factory(platform, workers) : platform;
+		this.interrupts = interrupts;
+		this.userThreads = interrupts.userThreads(virtual ? LongRunningThreads.factory(platform, workers) : platform);
 		this.pool = Executors.newCachedThreadPool(workers);
 		this.executor = work.track(this.pool);
 	}
@@ -157,7 +162,7 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 
 	private HubEnginePorts ports(InMemoryMember member, PayloadCodec codec) {
 		return new HubEnginePorts(member, member, member, member, codec, this.scheduler, this.executor, this.executor,
-				this.loopThreads, this.random, LoadSource.IDLE, HubMonitor.NONE, this.observations, this.propagation,
+				this.userThreads, this.random, LoadSource.IDLE, HubMonitor.NONE, this.observations, this.propagation,
 				this.executor, new HubEngineStore(this.store, this.executor, this.messages, this.executor, this.faults),
 				MemoryBudget.ofHeap());
 	}
@@ -273,7 +278,12 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 
 	@Override
 	public void close() {
-		this.pool.shutdownNow();
+		if (this.interrupts.mayInterrupt()) {
+			this.pool.shutdownNow();
+		}
+		else {
+			this.pool.shutdown();
+		}
 	}
 
 	/**

@@ -36,6 +36,7 @@ import io.processhub.propagation.Propagation;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
 import io.processhub.time.HubScheduler;
+import io.processhub.work.InterruptPolicy;
 
 /**
  * Auto-configuration for tests, which provides in-memory hubs, {@link ProcessHubTester}
@@ -69,12 +70,12 @@ public final class ProcessHubTestAutoConfiguration {
 	@ConditionalOnMissingBean(HubEngineFactory.class)
 	InMemoryEngineFactory processHubEngineFactory(TaskTracker work, HubScheduler scheduler, Environment environment,
 			BeanFactory beanFactory, ResourceLoader resourceLoader, ObjectProvider<HubObservations> observations,
-			Propagation propagation, ProcessStore store) {
+			Propagation propagation, ProcessStore store, InterruptPolicy interrupts) {
 		return new InMemoryEngineFactory(work, scheduler, observations.getIfAvailable(() -> HubObservations.NONE),
 				propagation, deserializationAllowed(environment, beanFactory), resourceLoader.getClassLoader(),
 				Threading.VIRTUAL.isActive(environment), store,
 				beanFactory.getBeanProvider(MessagePolicy.class).getIfAvailable(),
-				beanFactory.getBeanProvider(SerializationFailures.class).getIfAvailable());
+				beanFactory.getBeanProvider(SerializationFailures.class).getIfAvailable(), interrupts);
 	}
 
 	private static List<String> deserializationAllowed(Environment environment, BeanFactory beanFactory) {

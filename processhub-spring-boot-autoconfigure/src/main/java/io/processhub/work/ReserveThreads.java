@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
@@ -143,10 +145,10 @@ final class ReserveThreads {
 		}
 	}
 
-	synchronized void shutdownNow() {
+	synchronized void shutdown(Consumer<ExecutorService> shutdown) {
 		this.closed = true;
 		this.served = null;
-		this.pools.values().forEach(WorkerPool::shutdownNow);
+		this.pools.values().forEach(shutdown);
 	}
 
 }

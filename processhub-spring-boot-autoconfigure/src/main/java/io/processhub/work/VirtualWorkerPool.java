@@ -13,9 +13,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -139,10 +141,11 @@ public final class VirtualWorkerPool implements Executor {
 
 	/**
 	 * Stop the platform threads.
+	 * @param shutdown shuts down one pool, with or without interrupts
 	 */
-	public synchronized void shutdownNow() {
+	public synchronized void shutdown(Consumer<ExecutorService> shutdown) {
 		this.closed = true;
-		this.pools.values().forEach((pool) -> pool.threads.shutdownNow());
+		this.pools.values().forEach((pool) -> shutdown.accept(pool.threads));
 	}
 
 	/**

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -170,10 +172,21 @@ public final class WorkerPool extends ThreadPoolExecutor {
 		scheduleCheckIfCongested();
 	}
 
+	/**
+	 * Shut down this pool and its reserve.
+	 * @param shutdown shuts down one pool, with or without interrupts
+	 */
+	public void shutdown(Consumer<ExecutorService> shutdown) {
+		if (this.reserve != null) {
+			this.reserve.shutdown(shutdown);
+		}
+		shutdown.accept(this);
+	}
+
 	@Override
 	public List<Runnable> shutdownNow() {
 		if (this.reserve != null) {
-			this.reserve.shutdownNow();
+			this.reserve.shutdown(ExecutorService::shutdownNow);
 		}
 		return super.shutdownNow();
 	}

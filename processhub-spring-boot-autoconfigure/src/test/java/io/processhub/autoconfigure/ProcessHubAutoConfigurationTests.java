@@ -469,7 +469,7 @@ class ProcessHubAutoConfigurationTests {
 			assertThat(executors.workers("orders")).hasFieldOrPropertyWithValue("maximumPoolSize", 3)
 				.isSameAs(executors.workers("orders"))
 				.isNotSameAs(executors.workers("devices"));
-			Thread loop = executors.loopThreads().newThread(() -> {
+			Thread loop = executors.userThreads().newThread(() -> {
 			});
 			assertThat(loop.getName()).startsWith("processhub-loop-");
 			assertThat(loop.isDaemon()).isTrue();
@@ -484,7 +484,7 @@ class ProcessHubAutoConfigurationTests {
 			executors.workers("orders").execute(() -> worker.complete(Thread.currentThread()));
 			assertThat(worker.join().getClass().getSimpleName()).contains("Virtual");
 			assertThat(worker.join().getName()).startsWith("processhub-worker-orders-");
-			assertThat(executors.loopThreads().newThread(() -> {
+			assertThat(executors.userThreads().newThread(() -> {
 			}).isDaemon()).isTrue();
 		});
 	}

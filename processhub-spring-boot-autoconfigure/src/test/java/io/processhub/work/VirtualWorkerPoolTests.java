@@ -7,6 +7,7 @@ package io.processhub.work;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -40,7 +41,7 @@ class VirtualWorkerPoolTests {
 	@AfterEach
 	void close() {
 		this.release.complete(null);
-		this.pool.shutdownNow();
+		this.pool.shutdown(ExecutorService::shutdownNow);
 	}
 
 	@Test

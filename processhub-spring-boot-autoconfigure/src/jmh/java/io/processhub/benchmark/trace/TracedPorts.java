@@ -45,7 +45,7 @@ public final class TracedPorts implements BeanPostProcessor {
 	private static HubEnginePorts traced(HubEnginePorts ports) {
 		return new HubEnginePorts(ports.membership(), new TracedDirectory(ports.directory()),
 				new TracedMessaging(ports.messaging()), ports.broadcast(), ports.codec(), ports.scheduler(),
-				ports.workers(), ports.background(), ports.loopThreads(), ports.random(), ports.load(), ports.monitor(),
+				ports.workers(), ports.background(), ports.userThreads(), ports.random(), ports.load(), ports.monitor(),
 				ports.observations(), ports.propagation(), ports.continuations(), ports.store(), ports.memory());
 	}
 

@@ -15,13 +15,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.time.HubScheduler;
+import io.processhub.work.InterruptPolicy;
 import io.processhub.work.LongRunningThreads;
+import io.processhub.work.UserThreads;
 import io.processhub.work.VirtualWorkerPool;
 import io.processhub.work.WorkQueue;
 import io.processhub.work.WorkerPool;
@@ -58,21 +61,24 @@ public final class HubExecutors implements AutoCloseable {
 
 	private @Nullable ExecutorService control;
 
-	private final ThreadFactory loopThreads;
+	private final InterruptPolicy interrupts;
+
+	private final UserThreads userThreads;
 
 	private final List<ExecutorService> taskPools = new ArrayList<>();
 
 	private final Executor tasks;
 
-	private HubExecutors(Function<String, Executor> executorFactory, boolean virtual) {
+	private HubExecutors(Function<String, Executor> executorFactory, boolean virtual, InterruptPolicy interrupts) {
 		Executor platformTasks = taskPool(WorkerThreads.platform(TASK));
 		this.tasks = virtual ? LongRunningThreads.executor(platformTasks, taskPool(WorkerThreads.virtual(TASK)))
 				: platformTasks;
 		this.executorFactory = executorFactory;
 		this.background = threads(Math.max(2, Runtime.getRuntime().availableProcessors()), "processhub-background-");
 		ThreadFactory platformLoops = WorkerThreads.platform(LOOP);
-		this.loopThreads = virtual ? LongRunningThreads.factory(platformLoops, WorkerThreads.virtual(LOOP))
-				: platformLoops;
+		this.interrupts = interrupts;
+		this.userThreads = interrupts.userThreads(
+				virtual ? LongRunningThreads.factory(platformLoops, WorkerThreads.virtual(LOOP)) : platformLoops);
 	}
 
 	private Executor taskPool(ThreadFactory threads) {
@@ -85,10 +91,10 @@ public final class HubExecutors implements AutoCloseable {
 		});
 	}
 
-	public static HubExecutors platformThreads(int workerThreads, HubScheduler scheduler) {
+	public static HubExecutors platformThreads(int workerThreads, HubScheduler scheduler, InterruptPolicy interrupts) {
 		ThreadLocalCleaner bindings = new ThreadLocalCleaner(Thread.currentThread().getContextClassLoader());
 		return new HubExecutors((name) -> new WorkerPool(workerThreads, WORKER + name + "-", scheduler, bindings),
-				false);
+				false, interrupts);
 	}
 
 	/**
@@ -96,13 +102,13 @@ public final class HubExecutors implements AutoCloseable {
 	 * @param platformThreads the number of platform threads for each process type, once
 	 * the carrier threads have been starved
 	 */
-	public static HubExecutors virtualThreads(int platformThreads, HubScheduler scheduler) {
+	public static HubExecutors virtualThreads(int platformThreads, HubScheduler scheduler, InterruptPolicy interrupts) {
 		ThreadLocalCleaner bindings = new ThreadLocalCleaner(Thread.currentThread().getContextClassLoader());
 		return new HubExecutors((name) -> {
 			ThreadFactory virtual = WorkerThreads.virtual(WORKER + name + "-");
 			return new VirtualWorkerPool((task) -> virtual.newThread(task).start(),
 					WorkerThreads.platform(WORKER + name + "-platform-"), platformThreads, scheduler, bindings);
-		}, true);
+		}, true, interrupts);
 	}
 
 	/**
@@ -161,31 +167,47 @@ public final class HubExecutors implements AutoCloseable {
 
 	/**
 	 * Return the factory for the dedicated threads of background processes
-	 * ({@code HubRunnable}).
+	 * ({@code HubRunnable}), which also interrupts user code.
 	 */
-	public ThreadFactory loopThreads() {
-		return this.loopThreads;
+	public UserThreads userThreads() {
+		return this.userThreads;
+	}
+
+	public UserThreads loopThreads() {
+		return this.userThreads;
 	}
 
 	@Override
 	public void close() {
+		Consumer<ExecutorService> shutdown = this.interrupts.mayInterrupt() ? ExecutorService::shutdownNow
+				: HubExecutors::shutDownWithoutInterrupts;
 		Stream.of(this.workers, this.continuations).flatMap((pools) -> pools.values().stream()).forEach((executor) -> {
-			if (executor instanceof ExecutorService pool) {
-				pool.shutdownNow();
+			if (executor instanceof WorkerPool pool) {
+				pool.shutdown(shutdown);
 			}
 			else if (executor instanceof VirtualWorkerPool pool) {
-				pool.shutdownNow();
+				pool.shutdown(shutdown);
 			}
 		});
-		this.taskPools.forEach(ExecutorService::shutdownNow);
+		this.taskPools.forEach(shutdown);
 		this.background.shutdownNow();
-		this.store.shutdownNow();
+		shutdown.accept(this.store);
 		synchronized (this) {
 			if (this.control != null) {
 				this.control.shutdownNow();
 			}
 		}
 		awaitStore();
+	}
+
+	/**
+	 * Discard the queued tasks of a pool, and let its running tasks end by themselves.
+	 */
+	private static void shutDownWithoutInterrupts(ExecutorService executor) {
+		executor.shutdown();
+		if (executor instanceof ThreadPoolExecutor pool) {
+			pool.getQueue().clear();
+		}
 	}
 
 	/**

@@ -112,9 +112,9 @@ final class Rehearsal implements AutoCloseable {
 		HubEngineStrategies strategies = new HubEngineStrategies(new ConsistentHashing(64), new Singularity(),
 				new ColdSwap(), new PubSub(TIMEOUT), new Divergence());
 		HubEnginePorts ports = new HubEnginePorts(member, member, member, member, this.codec, this.threads,
-				this.threads.workers(), this.threads.background(), WorkerThreads.platform(NAME), new Random(),
-				LoadSource.IDLE, HubMonitor.NONE, HubObservations.NONE, Propagation.NONE, this.threads.workers(), null,
-				MemoryBudget.ofHeap());
+				this.threads.workers(), this.threads.background(), WorkerThreads.platform(NAME)::newThread,
+				new Random(), LoadSource.IDLE, HubMonitor.NONE, HubObservations.NONE, Propagation.NONE,
+				this.threads.workers(), null, MemoryBudget.ofHeap());
 		HubEngine engine = new HubEngine(settings, strategies, ports, Map.of(NAME, this.type));
 		await(engine.start());
 		return new ProcessHubTemplate(engine);

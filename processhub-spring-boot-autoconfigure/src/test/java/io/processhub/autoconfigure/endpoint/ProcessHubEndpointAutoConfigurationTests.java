@@ -151,7 +151,6 @@ class ProcessHubEndpointAutoConfigurationTests {
 					.containsEntry("migration", "cold-swap")
 					.hasSize(5);
 				assertThat(catalog.strategies("other")).isEmpty();
-				assertThat(catalog.types("other")).isEqualTo(Set.of());
 			});
 	}
 

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
+import io.processhub.work.InterruptPolicy;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -27,7 +29,7 @@ class ClosedExecutorsTests {
 
 	private final SystemHubScheduler scheduler = new SystemHubScheduler();
 
-	private final HubExecutors executors = HubExecutors.platformThreads(1, this.scheduler);
+	private final HubExecutors executors = HubExecutors.platformThreads(1, this.scheduler, InterruptPolicy.ALWAYS);
 
 	@AfterEach
 	void close() {

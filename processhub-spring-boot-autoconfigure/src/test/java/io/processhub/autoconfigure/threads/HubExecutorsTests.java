@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 import io.processhub.test.ManualTime;
 import io.processhub.work.GroupedTask;
+import io.processhub.work.InterruptPolicy;
 import io.processhub.work.WorkerThreads;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,7 +31,7 @@ class HubExecutorsTests {
 
 	@Test
 	void noRequestToTheStoreOutlivesThem() throws InterruptedException {
-		HubExecutors executors = HubExecutors.platformThreads(1, new ManualTime());
+		HubExecutors executors = HubExecutors.platformThreads(1, new ManualTime(), InterruptPolicy.ALWAYS);
 		CountDownLatch begun = new CountDownLatch(1);
 		AtomicBoolean ended = new AtomicBoolean();
 		executors.store().execute(() -> {
@@ -51,17 +52,17 @@ class HubExecutorsTests {
 
 	@Test
 	void computingTasksAndBackgroundProcessesLeaveTheCarriersFree() {
-		try (HubExecutors executors = HubExecutors.virtualThreads(1, new ManualTime())) {
+		try (HubExecutors executors = HubExecutors.virtualThreads(1, new ManualTime(), InterruptPolicy.ALWAYS)) {
 			Executor application = (task) -> WorkerThreads.virtual("request-").newThread(task).start();
 			assertThatRunsWhileComputing(application, executors.tasks());
-			assertThatRunsWhileComputing(application, (loop) -> executors.loopThreads().newThread(loop).start());
+			assertThatRunsWhileComputing(application, (loop) -> executors.userThreads().newThread(loop).start());
 		}
 	}
 
 	@Test
 	void handlersAndCallbacksRunWhileAnotherTypeComputesOnAllCarriers() {
 		try (SystemHubScheduler scheduler = new SystemHubScheduler();
-				HubExecutors executors = HubExecutors.virtualThreads(1, scheduler)) {
+				HubExecutors executors = HubExecutors.virtualThreads(1, scheduler, InterruptPolicy.ALWAYS)) {
 			Executor report = GroupedTask.executor("report", executors.workers("hub"));
 			assertThatRunsWhileComputing(
 					(task) -> executors.workers("hub").execute(() -> executors.continuations("hub").execute(task)),
