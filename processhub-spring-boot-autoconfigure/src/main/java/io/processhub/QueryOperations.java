@@ -59,6 +59,14 @@ public interface QueryOperations {
 	Collection<ProcessInfo> findByTag(String tag);
 
 	/**
+	 * Return the processes that have the given metadata key, whatever its value. The
+	 * first query for a key builds an index, which later queries use.
+	 * @param key the metadata key
+	 * @return a snapshot of the processes
+	 */
+	Collection<ProcessInfo> findByMetadata(String key);
+
+	/**
 	 * Return the processes that have the given metadata entry. The first query for a key
 	 * builds an index, which later queries use.
 	 * @param key the metadata key

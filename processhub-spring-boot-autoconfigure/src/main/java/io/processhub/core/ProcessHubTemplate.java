@@ -377,6 +377,12 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	}
 
 	@Override
+	public Collection<ProcessInfo> findByMetadata(String key) {
+		Assert.notNull(key, "'key' must not be null");
+		return this.engine.withMetadata(key);
+	}
+
+	@Override
 	public int size() {
 		return this.engine.size();
 	}

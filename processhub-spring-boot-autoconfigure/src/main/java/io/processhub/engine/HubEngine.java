@@ -565,6 +565,10 @@ public final class HubEngine {
 		return read((hub) -> hub.lookup.infos(hub.registry.withTag(tag)), List.of());
 	}
 
+	public List<ProcessInfo> withMetadata(String key) {
+		return read((hub) -> hub.lookup.infos(hub.registry.withMetadata(key)), List.of());
+	}
+
 	public List<ProcessInfo> withMetadata(String key, String value) {
 		return read((hub) -> hub.lookup.infos(hub.registry.withMetadata(key, value)), List.of());
 	}

@@ -6,8 +6,10 @@
 package io.processhub.registry;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,15 @@ final class Index {
 	List<String> ids(String key) {
 		Map<String, Boolean> found = this.ids.get(key);
 		return (found != null) ? new ArrayList<>(found.keySet()) : List.of();
+	}
+
+	/**
+	 * Return the ids under all keys, without duplicates.
+	 */
+	Set<String> allIds() {
+		Set<String> all = new LinkedHashSet<>();
+		this.ids.values().forEach((members) -> all.addAll(members.keySet()));
+		return all;
 	}
 
 	int count(String key) {

@@ -5,7 +5,6 @@
 
 package io.processhub.registry;
 
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -32,13 +31,13 @@ final class MetadataIndex {
 	private final Map<String, Index> complete = new ConcurrentHashMap<>();
 
 	/**
-	 * Return the ids of the processes whose metadata has the given value for a key.
+	 * Return the index that maps the values of a metadata key to process ids.
 	 * @param current iterates over all records to build a new index, and must prevent
 	 * each record from changing while it is visited
 	 */
-	List<String> ids(String key, String value, Consumer<Consumer<ProcessRecord>> current) {
+	Index of(String key, Consumer<Consumer<ProcessRecord>> current) {
 		Index index = this.complete.get(key);
-		return ((index != null) ? index : create(key, current)).ids(value);
+		return (index != null) ? index : create(key, current);
 	}
 
 	private synchronized Index create(String key, Consumer<Consumer<ProcessRecord>> current) {

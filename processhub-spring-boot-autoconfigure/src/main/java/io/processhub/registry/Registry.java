@@ -184,8 +184,17 @@ public final class Registry {
 	 * replicas.
 	 */
 	public List<ProcessRecord> withMetadata(String key, String value) {
-		return records(this.byMetadata.ids(key, value, this::forEachLocked),
+		return records(this.byMetadata.of(key, this::forEachLocked).ids(value),
 				(record) -> value.equals(record.spec().metadata().get(key)));
+	}
+
+	/**
+	 * Return a snapshot of the processes with a metadata key, without additional
+	 * replicas.
+	 */
+	public List<ProcessRecord> withMetadata(String key) {
+		return records(this.byMetadata.of(key, this::forEachLocked).allIds(),
+				(record) -> record.spec().metadata().containsKey(key));
 	}
 
 	private void forEachLocked(Consumer<ProcessRecord> action) {
