@@ -102,6 +102,18 @@ public interface ProcessContext {
 	ProcessStart startCause();
 
 	/**
+	 * Return the node that the process was assigned to before it
+	 * {@linkplain ProcessStart#MOVED moved} or {@linkplain ProcessStart#TAKEN_OVER failed
+	 * over} to this node. That node may have left the hub.
+	 * @return the node; empty if this instance has another {@linkplain #startCause()
+	 * cause} or is an additional replica, or if the node is unknown, as after a full
+	 * cluster restart
+	 */
+	default Optional<HubNode> previousNode() {
+		return Optional.empty();
+	}
+
+	/**
 	 * Return whether this instance received the state of a previous instance, for example
 	 * through {@link HandoverAware#restoreState}. If the process was
 	 * {@linkplain ProcessStart#TAKEN_OVER taken over} without state, data may have been

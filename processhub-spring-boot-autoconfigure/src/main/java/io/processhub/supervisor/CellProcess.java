@@ -6,11 +6,13 @@
 package io.processhub.supervisor;
 
 import java.time.Duration;
+import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.HubNode;
 import io.processhub.directory.StoredSpec;
 import io.processhub.observation.ProcessMonitor;
 import io.processhub.process.ProcessStart;
@@ -217,6 +219,15 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 		this.descriptor = CellDescriptor.of(activation);
 		this.restarts = null;
 		this.nextStart = NextStart.of(activation, batch);
+	}
+
+	/**
+	 * Return the node that the process came from, unless an instance with the given cause
+	 * has not come from another node.
+	 */
+	synchronized Optional<HubNode> previousNode(ProcessStart cause) {
+		boolean arrived = cause == ProcessStart.MOVED || cause == ProcessStart.TAKEN_OVER;
+		return arrived ? Optional.ofNullable(this.descriptor.previousNode()) : Optional.empty();
 	}
 
 	/**

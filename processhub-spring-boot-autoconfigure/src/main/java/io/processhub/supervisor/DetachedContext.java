@@ -113,6 +113,11 @@ record DetachedContext(String hub, HubNode node, ProcessType processType, Stored
 	}
 
 	@Override
+	public Optional<HubNode> previousNode() {
+		return Optional.empty();
+	}
+
+	@Override
 	public boolean isStateRestored() {
 		return false;
 	}

@@ -225,6 +225,15 @@ public final class History {
 		return selected;
 	}
 
+	/**
+	 * Return a node that is present or has recently departed.
+	 * @return the node, or {@code null} if this node does not know its name
+	 */
+	synchronized @Nullable HubNode findNode(String id) {
+		DepartedNode gone = this.gone.get(id);
+		return (gone != null) ? gone.node : this.nodes.cluster().nodesById().get(id);
+	}
+
 	private HubNode node(String id) {
 		DepartedNode gone = this.gone.get(id);
 		return (gone != null) ? gone.node : this.nodes.node(id);

@@ -152,6 +152,14 @@ public final class HookEvents {
 	}
 
 	/**
+	 * Return a node that is present or has recently departed.
+	 * @return the node, or {@code null} if this node does not know its name
+	 */
+	public @Nullable HubNode findNode(String id) {
+		return this.history.findNode(id);
+	}
+
+	/**
 	 * Record joining and leaving nodes in the history and the log. Called only while this
 	 * node accepts processes, so the nodes that were already present when it joined are
 	 * not recorded.

@@ -22,6 +22,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.HubNode;
 import io.processhub.ProcessState;
 import io.processhub.StopReason;
 import io.processhub.UnknownProcessTypeException;
@@ -117,8 +120,16 @@ public final class Activator {
 	 * @return the failures by process id
 	 */
 	public CompletionStage<Map<String, Throwable>> activate(Collection<ProcessRecord> records) {
+		return activate(records, PreviousNodes.UNKNOWN);
+	}
+
+	/**
+	 * Run processes like {@link #activate(Collection)}, and tell them where they come
+	 * from.
+	 */
+	public CompletionStage<Map<String, Throwable>> activate(Collection<ProcessRecord> records, PreviousNodes from) {
 		return activate(records, this::startWithRestarts,
-				new Options(StartCause.TAKEN_OVER, ProcessStart.TAKEN_OVER, Duration.ZERO), BatchListener.none());
+				new Options(StartCause.TAKEN_OVER, ProcessStart.TAKEN_OVER, Duration.ZERO, from), BatchListener.none());
 	}
 
 	/**
@@ -127,14 +138,14 @@ public final class Activator {
 	 * @param records the records, which assign the processes to this node
 	 * @return the failures by process id
 	 */
-	public CompletionStage<Map<String, Throwable>> activateMoved(Collection<ProcessRecord> records,
+	public CompletionStage<Map<String, Throwable>> activateMoved(Collection<ProcessRecord> records, PreviousNodes from,
 			BatchListener<Throwable> listener) {
 		return activate(records, this::startWithRestarts,
-				new Options(StartCause.MOVED, ProcessStart.MOVED, Duration.ZERO), listener);
+				new Options(StartCause.MOVED, ProcessStart.MOVED, Duration.ZERO, from), listener);
 	}
 
 	/**
-	 * Run processes of this node whose specs were replaced, and announce them to the
+	 * Run processes of this node that were restarted on request, and announce them to the
 	 * other nodes. A process that fails to start is restarted as if it had crashed.
 	 * @param records the records, which assign the processes to this node
 	 * @return the failures of the processes that cannot run here, by process id
@@ -143,7 +154,8 @@ public final class Activator {
 			BatchListener<Throwable> listener) {
 		this.events.starting(StartCause.REQUESTED, ids(List.copyOf(records)));
 		return activate(records, this::startWithRestarts,
-				new Options(StartCause.REQUESTED, ProcessStart.RESTARTED, Duration.ZERO), listener);
+				new Options(StartCause.REQUESTED, ProcessStart.RESTARTED, Duration.ZERO, PreviousNodes.UNKNOWN),
+				listener);
 	}
 
 	private CompletionStage<Map<String, Throwable>> startWithRestarts(List<Activation> activations,
@@ -168,7 +180,8 @@ public final class Activator {
 			}
 			each.finished(id, failure);
 		});
-		return activate(records, once, new Options(StartCause.REQUESTED, why, Duration.ZERO), listener);
+		return activate(records, once, new Options(StartCause.REQUESTED, why, Duration.ZERO, PreviousNodes.UNKNOWN),
+				listener);
 	}
 
 	/**
@@ -179,7 +192,8 @@ public final class Activator {
 	 */
 	CompletionStage<Map<String, Throwable>> activateWithRetries(Collection<ProcessRecord> records) {
 		return activate(records, this::startWithRestarts,
-				new Options(StartCause.REQUESTED, ProcessStart.CREATED, Duration.ZERO), BatchListener.none());
+				new Options(StartCause.REQUESTED, ProcessStart.CREATED, Duration.ZERO, PreviousNodes.UNKNOWN),
+				BatchListener.none());
 	}
 
 	/**
@@ -193,10 +207,11 @@ public final class Activator {
 	 * instance is lost
 	 * @return the failures by process id
 	 */
-	public CompletionStage<Map<String, Throwable>> activateOnTrial(Collection<ProcessRecord> records, Duration trial,
-			boolean confirm, Duration retention, BatchListener<Throwable> listener) {
+	public CompletionStage<Map<String, Throwable>> activateOnTrial(Collection<ProcessRecord> records,
+			PreviousNodes from, Duration trial, boolean confirm, Duration retention,
+			BatchListener<Throwable> listener) {
 		return activate(records, (activations, each) -> this.supervisor.startOnTrial(activations, trial, confirm, each),
-				new Options(StartCause.MOVED, ProcessStart.MOVED, retention), listener);
+				new Options(StartCause.MOVED, ProcessStart.MOVED, retention, from), listener);
 	}
 
 	private CompletionStage<Map<String, Throwable>> activate(Collection<ProcessRecord> records, StartFunction start,
@@ -246,6 +261,7 @@ public final class Activator {
 		Map<String, ProcessRecord> wanted = new LinkedHashMap<>();
 		Map<String, Throwable> failures = new HashMap<>();
 		List<Activation> activations = new ArrayList<>(records.size());
+		Map<String, HubNode> previousNodes = new HashMap<>();
 		for (ProcessRecord record : records) {
 			ProcessType type = this.context.types().get(record.spec().type());
 			if (type == null) {
@@ -261,12 +277,20 @@ public final class Activator {
 			}
 			else {
 				wanted.put(record.id(), record);
-				activations.add(this.replicas.activation(record, type, record.handover()).withCause(options.why()));
+				activations.add(this.replicas.activation(record, type, record.handover())
+					.withCause(options.why())
+					.withPreviousNode(previousNode(record, options, previousNodes)));
 			}
 		}
 		failures.forEach(listener::finished);
 		return new Starts(wanted.values(), options, generation, failures, listener).run((each) -> activations.isEmpty()
 				? CompletableFuture.completedStage(Map.of()) : start.start(activations, each));
+	}
+
+	private @Nullable HubNode previousNode(ProcessRecord record, Options options, Map<String, HubNode> cache) {
+		String node = options.from().of(record);
+		return (node != null && !node.equals(record.node())) ? cache.computeIfAbsent(node, this.events::findNode)
+				: null;
 	}
 
 	/**
@@ -556,8 +580,9 @@ public final class Activator {
 	 * @param cause the cause that is reported to hooks
 	 * @param why the cause that is reported to the instances
 	 * @param retention how long the directory keeps the handover state after a start
+	 * @param from the nodes that the processes come from
 	 */
-	private record Options(StartCause cause, ProcessStart why, Duration retention) {
+	private record Options(StartCause cause, ProcessStart why, Duration retention, PreviousNodes from) {
 
 		boolean isNew() {
 			return this.why == ProcessStart.CREATED || this.why == ProcessStart.WOKEN;

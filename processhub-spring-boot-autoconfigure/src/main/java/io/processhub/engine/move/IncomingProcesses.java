@@ -24,6 +24,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.events.Observer;
 import io.processhub.engine.lifecycle.Activator;
 import io.processhub.engine.lifecycle.PartialReply;
+import io.processhub.engine.lifecycle.PreviousNodes;
 import io.processhub.engine.lifecycle.ProcessRedirector;
 import io.processhub.engine.lifecycle.ReturnedProcesses;
 import io.processhub.engine.protocol.TraceFields;
@@ -134,8 +135,8 @@ public final class IncomingProcesses {
 		HubObservation taking = this.observer.handover(received.records(), received.trace());
 		return assigned(received.records())
 			.thenCompose((records) -> run(records,
-					(listener) -> this.activator.activateOnTrial(records, received.trial(), received.confirm(),
-							received.retention(), listener),
+					(listener) -> this.activator.activateOnTrial(records, (record) -> received.from(), received.trial(),
+							received.confirm(), received.retention(), listener),
 					(finished, failures) -> this.returner.returnTo(received.from(), finished, failures),
 					partialReplies))
 			.whenComplete((back, failure) -> Observer.end(taking, received.records().size(),
@@ -157,10 +158,21 @@ public final class IncomingProcesses {
 		List<ProcessRecord> requested = request.readAll(ProcessRecord::readFrom);
 		HubObservation taking = this.observer.handover(requested, TraceFields.read(request));
 		return assigned(requested).thenCompose((records) -> run(records,
-				(listener) -> this.activator.activateMoved(records, listener)
+				(listener) -> this.activator.activateMoved(records, sentBy(member), listener)
 					.whenComplete((failures, failure) -> Observer.end(taking, requested.size(), failures, failure)),
 				(finished, failures) -> returnToSender(member, finished, UnreadableStateException.filter(failures)),
 				partialReplies));
+	}
+
+	/**
+	 * Return the sender as the previous node, except of a replica that it has just added.
+	 */
+	private PreviousNodes sentBy(String member) {
+		String sender = this.nodes.cluster().nodeOn(member);
+		return (record) -> {
+			ProcessRecord known = this.registry.get(record.id());
+			return (record.replicaNumber() == 0 || (known != null && known.node().equals(sender))) ? sender : null;
+		};
 	}
 
 	/**

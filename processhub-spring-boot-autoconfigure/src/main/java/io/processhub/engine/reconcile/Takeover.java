@@ -30,6 +30,7 @@ import io.processhub.directory.Slots;
 import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.events.Observer;
 import io.processhub.engine.lifecycle.Activator;
+import io.processhub.engine.lifecycle.PreviousNodes;
 import io.processhub.engine.placement.Loads;
 import io.processhub.engine.placement.Replicas;
 import io.processhub.engine.records.DirectoryCommit;
@@ -224,11 +225,12 @@ public final class Takeover {
 		Map<String, Throwable> failures = new ConcurrentHashMap<>();
 		List<CompletableFuture<?>> starts = new ArrayList<>();
 		Predicate<String> wanted = (id) -> mayClaim(Objects.requireNonNull(orphans.get(id)));
+		PreviousNodes previous = (record) -> Objects.requireNonNullElse(orphans.get(record.id()), record).node();
 		return this.synchronizer.commitBySlot(assignments, wanted, (commit) -> {
 			List<ProcessRecord> accepted = accepted(commit, from);
 			taken.addAll(accepted);
 			retryOutdatedClaims(orphans, commit);
-			starts.add(this.activator.activate(accepted).thenAccept(failures::putAll).toCompletableFuture());
+			starts.add(this.activator.activate(accepted, previous).thenAccept(failures::putAll).toCompletableFuture());
 		}, (answered) -> {
 			unanswered.removeAll(answered);
 			this.busy.unmark(answered);

@@ -7,6 +7,7 @@ package io.processhub.supervisor.definition;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.HubNode;
 import io.processhub.directory.StoredSpec;
 import io.processhub.process.ProcessStart;
 import io.processhub.supervisor.persistence.StatePersistence;
@@ -25,16 +26,18 @@ import io.processhub.supervisor.persistence.StatePersistence;
  * @param restarts the number of earlier restarts of the process, on any node
  * @param source the origin of the state
  * @param cause the reason for the start
+ * @param previousNode the node that the process comes from, or {@code null} if there is
+ * none or it is unknown
  */
 public record Activation(StoredSpec spec, ProcessType type, long epoch, long token, byte @Nullable [] handover,
-		Replica replica, int restarts, StateSource source, ProcessStart cause) {
+		Replica replica, int restarts, StateSource source, ProcessStart cause, @Nullable HubNode previousNode) {
 
 	/**
 	 * Create the activation of a new process whose state was not loaded from a store.
 	 */
 	public Activation(StoredSpec spec, ProcessType type, long epoch, long token, byte @Nullable [] handover,
 			Replica replica, int restarts) {
-		this(spec, type, epoch, token, handover, replica, restarts, StateSource.HANDOVER, ProcessStart.CREATED);
+		this(spec, type, epoch, token, handover, replica, restarts, StateSource.HANDOVER, ProcessStart.CREATED, null);
 	}
 
 	/**
@@ -69,12 +72,17 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 
 	private Activation with(byte @Nullable [] handover, StateSource source) {
 		return new Activation(this.spec, this.type, this.epoch, this.token, handover, this.replica, this.restarts,
-				source, this.cause);
+				source, this.cause, this.previousNode);
 	}
 
 	public Activation withCause(ProcessStart cause) {
 		return new Activation(this.spec, this.type, this.epoch, this.token, this.handover, this.replica, this.restarts,
-				this.source, cause);
+				this.source, cause, this.previousNode);
+	}
+
+	public Activation withPreviousNode(@Nullable HubNode previousNode) {
+		return new Activation(this.spec, this.type, this.epoch, this.token, this.handover, this.replica, this.restarts,
+				this.source, this.cause, previousNode);
 	}
 
 	/**

@@ -5,6 +5,9 @@
 
 package io.processhub.supervisor.definition;
 
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.HubNode;
 import io.processhub.directory.StoredSpec;
 import io.processhub.supervisor.persistence.Assignment;
 
@@ -19,13 +22,15 @@ import io.processhub.supervisor.persistence.Assignment;
  * stays the same when the current epoch is raised
  * @param replica the replica that the cell runs
  * @param restarts the number of restarts before the process came to this node
+ * @param previousNode the node that the process came from, or {@code null} if there is
+ * none or it is unknown
  */
 public record CellDescriptor(StoredSpec spec, ProcessType type, long epoch, long token, long initialEpoch,
-		Replica replica, int restarts) {
+		Replica replica, int restarts, @Nullable HubNode previousNode) {
 
 	public static CellDescriptor of(Activation activation) {
 		return new CellDescriptor(activation.spec(), activation.type(), activation.epoch(), activation.token(),
-				activation.epoch(), activation.replica(), activation.restarts());
+				activation.epoch(), activation.replica(), activation.restarts(), activation.previousNode());
 	}
 
 	/**
@@ -33,7 +38,7 @@ public record CellDescriptor(StoredSpec spec, ProcessType type, long epoch, long
 	 */
 	public CellDescriptor withEpochOf(Activation activation, Replica replica) {
 		return new CellDescriptor(this.spec, this.type, activation.epoch(), activation.token(), this.initialEpoch,
-				replica, this.restarts);
+				replica, this.restarts, this.previousNode);
 	}
 
 	public Assignment assignment() {
