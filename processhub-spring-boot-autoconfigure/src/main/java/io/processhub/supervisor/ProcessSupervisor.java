@@ -756,6 +756,16 @@ public final class ProcessSupervisor {
 	}
 
 	/**
+	 * Return the status of a process, or {@code null} if it is neither present nor
+	 * stopping.
+	 */
+	public @Nullable InstanceStatus status(String id) {
+		Cell present = this.context.cells.get(id);
+		Cell cell = (present != null) ? present : this.context.stopping.get(id);
+		return (cell != null) ? InstanceStatus.of(cell) : null;
+	}
+
+	/**
 	 * Return whether the given replica of a process is suspended on this node.
 	 */
 	public boolean isSuspended(String id, int replica) {

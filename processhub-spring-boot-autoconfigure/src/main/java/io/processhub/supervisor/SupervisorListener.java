@@ -33,6 +33,13 @@ public interface SupervisorListener {
 	}
 
 	/**
+	 * Called when an instance has crashed or failed to start, before the restart policy
+	 * is applied.
+	 */
+	default void crashed(String id, Throwable cause) {
+	}
+
+	/**
 	 * Called when a process has been restarted after a crash, or after a normal end if
 	 * its restart policy is permanent.
 	 * @param restarts the total number of restarts so far

@@ -18,6 +18,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
@@ -39,8 +41,8 @@ import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.wire.WireReader;
 
 /**
- * Restarts processes of this node with new specs. The processes keep their state and the
- * messages that arrive during the restart.
+ * Restarts processes of this node, with new specs or with their current ones. The
+ * processes keep their state and the messages that arrive during the restart.
  */
 public final class SpecReplacer {
 
@@ -94,37 +96,66 @@ public final class SpecReplacer {
 	 * are no longer on this node, or would lose their state
 	 */
 	public CompletionStage<List<String>> replace(List<StoredSpec> specs) {
-		String local = this.context.node().id();
-		Map<String, StoredSpec> replaced = new LinkedHashMap<>();
-		Map<String, Long> epochs = new HashMap<>();
-		BusyIds.Marks marks = this.busy.markEach(List.of());
-		for (StoredSpec spec : specs) {
-			ProcessRecord record = this.registry.get(spec.id());
-			if (record != null && record.node().equals(local)
-					&& !this.supervisor.states().unserializable().containsKey(spec.id()) && marks.tryAdd(spec.id())) {
-				replaced.put(spec.id(), spec);
-				epochs.put(spec.id(), record.epoch());
-			}
-		}
-		if (replaced.isEmpty()) {
-			return CompletableFuture.completedStage(List.of());
-		}
-		Set<String> refused = ConcurrentHashMap.newKeySet();
-		List<String> done = Collections.synchronizedList(new ArrayList<>());
-		return CompletionGroups.<CapturedState>run(this.context, replaced.keySet(), (listener) -> this.supervisor
-			.suspendWithState(replaced.keySet(), (id, reason) -> refused.add(id), listener), (group) -> {
-				Map<String, StoredSpec> restarting = new LinkedHashMap<>(replaced);
-				restarting.keySet().removeIf((id) -> !group.ids().contains(id) || refused.contains(id));
-				return replace(restarting, epochs, group.results(), marks).thenAccept(done::addAll)
-					.whenComplete((nothing, failure) -> group.ids().forEach(marks::release));
-			}).whenComplete((all, failure) -> marks.releaseAll()).thenApply((all) -> done);
+		Map<String, Reassignment> replacements = new LinkedHashMap<>();
+		specs.forEach((spec) -> replacements.put(spec.id(),
+				(epoch, token, state) -> new SlotOperation.Replace(spec, epoch, node(spec), token, state)));
+		return restart(replacements, new ConcurrentHashMap<>());
 	}
 
-	private CompletionStage<List<String>> replace(Map<String, StoredSpec> specs, Map<String, Long> epochs,
+	/**
+	 * Restart a process with its current spec.
+	 * @param refusals receives the reason, by process id, if the process would lose its
+	 * state. Must be thread-safe
+	 * @return a stage that completes with {@code false} if the process is moving, is no
+	 * longer on this node, or would lose its state
+	 */
+	public CompletionStage<Boolean> restart(String id, Map<String, String> refusals) {
+		String local = this.context.node().id();
+		Reassignment here = (epoch, token, state) -> new SlotOperation.Assign(id, epoch, local, token, state);
+		return restart(Map.of(id, here), refusals).thenApply((restarted) -> !restarted.isEmpty());
+	}
+
+	/**
+	 * Suspend processes, assign them anew, and run them.
+	 * @param refusals receives the reasons of the processes that would lose their state
+	 * @return the ids of the restarted processes
+	 */
+	private CompletionStage<List<String>> restart(Map<String, Reassignment> requested, Map<String, String> refusals) {
+		String local = this.context.node().id();
+		Map<String, Reassignment> accepted = new LinkedHashMap<>();
+		Map<String, Long> epochs = new HashMap<>();
+		BusyIds.Marks marks = this.busy.markEach(List.of());
+		requested.forEach((id, reassignment) -> {
+			ProcessRecord record = this.registry.get(id);
+			String problem = this.supervisor.states().unserializable().get(id);
+			if (problem != null) {
+				refusals.put(id, problem);
+			}
+			else if (record != null && record.node().equals(local) && marks.tryAdd(id)) {
+				accepted.put(id, reassignment);
+				epochs.put(id, record.epoch());
+			}
+		});
+		if (accepted.isEmpty()) {
+			return CompletableFuture.completedStage(List.of());
+		}
+		List<String> done = Collections.synchronizedList(new ArrayList<>());
+		return CompletionGroups.<CapturedState>run(this.context, accepted.keySet(),
+				(listener) -> this.supervisor.suspendWithState(accepted.keySet(), refusals::put, listener), (group) -> {
+					Map<String, Reassignment> restarting = new LinkedHashMap<>(accepted);
+					restarting.keySet().removeIf((id) -> !group.ids().contains(id) || refusals.containsKey(id));
+					return reassign(restarting, epochs, group.results(), marks).thenAccept(done::addAll)
+						.whenComplete((nothing, failure) -> group.ids().forEach(marks::release));
+				})
+			.whenComplete((all, failure) -> marks.releaseAll())
+			.thenApply((all) -> done);
+	}
+
+	private CompletionStage<List<String>> reassign(Map<String, Reassignment> reassignments, Map<String, Long> epochs,
 			Map<String, CapturedState> suspended, BusyIds.Marks marks) {
 		long token = this.context.token();
 		List<SlotOperation> operations = new ArrayList<>();
-		specs.forEach((id, spec) -> {
+		reassignments.forEach((id, reassignment) -> {
 			CapturedState process = suspended.get(id);
 			long epoch = (process != null) ? process.epoch() : epochs.getOrDefault(id, 0L);
 			byte[] state = (process != null) ? process.state() : null;
@@ -134,10 +165,10 @@ public final class SpecReplacer {
 				operations.add(new SlotOperation.ClearHandover(id, epoch));
 				operations.addAll(ReminderCheckpoints.operations(id, process, this.context.now()));
 			}
-			operations.add(new SlotOperation.Replace(spec, epoch, node(spec), token, this.copies.handover(id, state)));
+			operations.add(reassignment.operation(epoch, token, this.copies.handover(id, state)));
 		});
 		MoveRollback.Suspension suspension = this.rollback.new Suspension(this.context.node(), token, (id) -> id);
-		return this.synchronizer.commit(operations, this::replaced)
+		return this.synchronizer.commit(operations, (commit) -> replaced(commit, operations))
 			.handle((replaced, failure) -> (failure == null) ? continueHere(suspended, replaced, suspension, marks)
 					: suspension.settle(suspended).<List<String>>thenApply((settled) -> List.of()))
 			.thenCompose((stage) -> stage);
@@ -153,12 +184,19 @@ public final class SpecReplacer {
 		return (node != null) ? node.id() : NOWHERE;
 	}
 
-	private List<ProcessRecord> replaced(DirectoryCommit commit) {
+	private List<ProcessRecord> replaced(DirectoryCommit commit, List<SlotOperation> operations) {
+		Set<String> withNewSpec = operations.stream()
+			.filter(SlotOperation.Replace.class::isInstance)
+			.map(SlotOperation::id)
+			.collect(Collectors.toSet());
 		List<ProcessRecord> replaced = new ArrayList<>();
 		for (String id : commit.replies().keySet()) {
 			ProcessRecord current = commit.accepted(id);
 			if (current != null) {
 				replaced.add(current);
+			}
+			if (current != null && withNewSpec.contains(id)) {
+				// The directory has dropped the replicas, which have the old spec
 				this.registry.replicas(id)
 					.forEach((replica) -> commit.publish(RegistryChange.removal(replica.id(), current.revision())));
 			}
@@ -167,7 +205,7 @@ public final class SpecReplacer {
 	}
 
 	/**
-	 * Run the processes whose specs the directory has replaced, and roll back the
+	 * Run the processes that the directory has assigned anew, and roll back the
 	 * suspension of the others.
 	 */
 	private CompletionStage<List<String>> continueHere(Map<String, CapturedState> suspended,
@@ -186,6 +224,16 @@ public final class SpecReplacer {
 					suspension.settle(others)
 						.thenCombine(CompletableFuture.allOf(elsewhere), (settled, running) -> null),
 					(failures, settled) -> replaced.stream().map(ProcessRecord::id).toList());
+	}
+
+	/**
+	 * Creates the directory operation that gives a suspended process its next assignment.
+	 */
+	@FunctionalInterface
+	private interface Reassignment {
+
+		SlotOperation operation(long epoch, long token, byte @Nullable [] state);
+
 	}
 
 }
