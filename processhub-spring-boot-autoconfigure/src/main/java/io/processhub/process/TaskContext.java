@@ -28,10 +28,10 @@ public interface TaskContext {
 
 	/**
 	 * Return whether this attempt should stop, because it has timed out, its task has
-	 * been deleted, or its node is shutting down. The hub also interrupts the thread, and
-	 * cancels a future, {@code Mono} or coroutine. The result of a cancelled attempt is
-	 * discarded, and the transaction of the task method is rolled back. May be called
-	 * from any thread.
+	 * been deleted, or its node is shutting down. The hub also interrupts the thread,
+	 * unless the application has an embedded H2 file, and cancels a future, {@code Mono}
+	 * or coroutine. The result of a cancelled attempt is discarded, and the transaction
+	 * of the task method is rolled back. May be called from any thread.
 	 * @return whether this attempt has been cancelled
 	 */
 	boolean isCancelled();

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadFactory;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -48,6 +47,7 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
+import io.processhub.work.UserThreads;
 
 /**
  * Runs the processes of a hub on this node: creates their instances, delivers their
@@ -64,6 +64,8 @@ public final class ProcessSupervisor {
 
 	private final ProcessStates states;
 
+	private final UserThreads userThreads;
+
 	private volatile boolean closed;
 
 	private volatile boolean forbidden;
@@ -77,7 +79,8 @@ public final class ProcessSupervisor {
 	 * @param scheduler the source of time
 	 * @param workers the executor for all user code except the loops of background
 	 * processes, which must not run tasks on the calling thread
-	 * @param loopThreads the factory for the threads of background processes
+	 * @param userThreads creates the threads of background processes, and interrupts user
+	 * code
 	 * @param random the source of the jitter of the restart backoff
 	 * @param references creates the reference that a process gets to itself
 	 * @param listener the listener for events that no caller has requested, such as
@@ -87,13 +90,21 @@ public final class ProcessSupervisor {
 	 * @param memory the budget for mailboxes and buffered replies
 	 */
 	public ProcessSupervisor(String hub, HubNode node, SupervisorSettings settings, PayloadCodec codec,
-			HubScheduler scheduler, Executor workers, ThreadFactory loopThreads, RandomGenerator random,
+			HubScheduler scheduler, Executor workers, UserThreads userThreads, RandomGenerator random,
 			Function<String, ProcessReference> references, SupervisorListener listener, HubObservations observations,
 			Propagation propagation, MemoryBudget memory) {
-		this.context = new SupervisorContext(hub, node, settings, codec, scheduler, workers, loopThreads, random,
+		this.context = new SupervisorContext(hub, node, settings, codec, scheduler, workers, userThreads, random,
 				references, listener, observations, propagation, memory);
 		this.callers = new CallingProcesses(this.context);
 		this.states = new ProcessStates(this.context);
+		this.userThreads = userThreads;
+	}
+
+	/**
+	 * Ask the user code on a thread to end, unless interrupts are withheld.
+	 */
+	public void interrupt(Thread thread) {
+		this.userThreads.interrupt(thread);
 	}
 
 	public CallingProcesses callers() {
