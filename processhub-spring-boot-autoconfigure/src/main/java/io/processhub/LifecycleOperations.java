@@ -99,6 +99,10 @@ public interface LifecycleOperations {
 	 * settings differ from their spec are restarted. A restarted process keeps its state
 	 * and its messages. Metadata is replaced without a restart.
 	 * <p>
+	 * A stored process that is stopped in this way keeps its state for the time of the
+	 * property {@code durability.keep-removed}, and resumes with that state if it is
+	 * listed again. Call {@code stop} to delete the state at once.
+	 * <p>
 	 * This method can be called repeatedly, for example with the rows of a table, and
 	 * concurrently on several nodes.
 	 * @param tag the tag that identifies the set of processes; it is applied to specs

@@ -186,6 +186,12 @@ public interface ProcessContext {
 	 * reminder is applied exactly once, because its delivery and the changes of its
 	 * handler are saved atomically. Otherwise it may be redelivered if the node is lost
 	 * at that moment.
+	 * <p>
+	 * A repeating reminder that {@link ProcessLifecycle#started} has set again while it
+	 * existed ends at the first start that leaves it out. If {@code started} has set it
+	 * only once, it ends only if a later start sets the same message under a new name, or
+	 * if a release that added it to an existing process is replaced by one without its
+	 * handler.
 	 * @param name the name of the reminder, which replaces any existing reminder with the
 	 * same name
 	 * @param when the schedule. The clocks of the nodes must be synchronized
