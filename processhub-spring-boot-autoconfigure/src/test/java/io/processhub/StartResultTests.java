@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +52,7 @@ class StartResultTests {
 
 	@Test
 	void resultWithoutErrorsIsItself() {
-		StartResult started = new StartResult("orders", Status.STARTED, Map.of(), List.of(), false);
+		StartResult started = new StartResult("orders", Status.STARTED, Map.of(), List.of(), false, Set.of());
 		assertThat(started.orThrow()).isSameAs(started);
 		assertThat(started.failure()).isEmpty();
 		assertThatExceptionOfType(NoSuchElementException.class).isThrownBy(started::first);
@@ -60,7 +61,7 @@ class StartResultTests {
 	private static StartResult failed(Reason... reasons) {
 		return new StartResult("orders", Status.FAILED, Map.of(),
 				Arrays.stream(reasons).map((reason) -> new ProcessError("p0", null, reason, "What to do")).toList(),
-				false);
+				false, Set.of());
 	}
 
 }

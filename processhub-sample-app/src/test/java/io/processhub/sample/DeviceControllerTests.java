@@ -126,7 +126,8 @@ class DeviceControllerTests {
 	@Test
 	void startThatIsPartlyDoneSaysWhatIsNot() {
 		StartResult result = new StartResult("default", StartResult.Status.PARTIAL, references("x-0"),
-				List.of(new ProcessError("x-1", "left", ProcessError.Reason.ALREADY_STARTED, "It exists")), false);
+				List.of(new ProcessError("x-1", "left", ProcessError.Reason.ALREADY_STARTED, "It exists")), false,
+				Set.of());
 		given(this.hub.start(any(), any())).willReturn(new StartFuture(CompletableFuture.completedFuture(result)));
 		assertThat(this.mvc.post().uri("/api/devices?count=2&prefix=x")).hasStatus(207)
 			.bodyJson()
@@ -287,7 +288,7 @@ class DeviceControllerTests {
 	@Test
 	void startOfWhichNothingCameIsAnError() {
 		StartResult result = new StartResult("default", StartResult.Status.FAILED, Map.of(),
-				List.of(new ProcessError("a", "left", ProcessError.Reason.NODE_ABSENT, "It is gone")), false);
+				List.of(new ProcessError("a", "left", ProcessError.Reason.NODE_ABSENT, "It is gone")), false, Set.of());
 		given(this.hub.start(any(), any())).willReturn(new StartFuture(CompletableFuture.completedFuture(result)));
 		assertThat(this.mvc.post().uri("/api/devices/a")).hasStatus(503);
 		assertThat(this.mvc.post().uri("/api/devices?count=1&node=left")).hasStatus(503);
@@ -343,7 +344,7 @@ class DeviceControllerTests {
 
 	private static StartFuture started(String... ids) {
 		return new StartFuture(CompletableFuture.completedFuture(
-				new StartResult("default", StartResult.Status.STARTED, references(ids), List.of(), false)));
+				new StartResult("default", StartResult.Status.STARTED, references(ids), List.of(), false, Set.of())));
 	}
 
 	private static Map<String, Map<HubNode, ProcessReference>> references(String... ids) {

@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.mockito.ArgumentCaptor;
+
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 
@@ -50,8 +52,8 @@ class ReplayProcessTests {
 	@BeforeEach
 	void prepareHub() {
 		given(this.context.id()).willReturn("replay");
-		given(this.hub.start(any(), any())).willReturn(new StartFuture(CompletableFuture
-			.completedFuture(new StartResult("default", StartResult.Status.STARTED, Map.of(), List.of(), false))));
+		given(this.hub.start(any(), any())).willReturn(new StartFuture(CompletableFuture.completedFuture(
+				new StartResult("default", StartResult.Status.STARTED, Map.of(), List.of(), false, Set.of()))));
 		given(this.hub.contains(anyString())).willReturn(true);
 	}
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import io.processhub.HubNode;
 import io.processhub.ProcessError;
@@ -79,7 +80,7 @@ public final class StartResults {
 			}
 		}
 		Status status = errors.isEmpty() ? Status.STARTED : started.isEmpty() ? Status.FAILED : Status.PARTIAL;
-		return new StartResult(this.context.hubId(), status, started, errors, false);
+		return new StartResult(this.context.hubId(), status, started, errors, false, Set.of());
 	}
 
 	private void learn(StoredSpec spec, Started started, long token) {
