@@ -150,7 +150,7 @@ public sealed interface SlotCommand {
 
 		@Override
 		public byte[] toBytes() {
-			return new WireWriter(32 * this.ids.size()).writeByte(7)
+			return new WireWriter(32 * this.ids.size()).writeByte(3)
 				.writeAll(this.ids, WireWriter::writeString)
 				.toByteArray();
 		}
@@ -221,15 +221,19 @@ public sealed interface SlotCommand {
 					reader.readAll(SlotOperation::readFrom));
 			case 1 -> new Digest();
 			case 2 -> new ReadAll();
-			case 3 ->
-				new ReadWithCheckpoints(reader.readAll(WireReader::readString), reader.readAll(WireReader::readString));
+			case 3 -> readRecordQuery(reader);
 			case 4 -> new ReadOrphans(Set.copyOf(reader.readAll(WireReader::readString)));
 			case 5 -> new Rejoin(WireFields.readRevision(reader), reader.readString(),
 					reader.readAll(ProcessRecord::readFrom), readRemoved(reader), reader.readAll(WireFields::readId));
 			case 6 -> new ReadRemoved(WireFields.readProcess(reader), reader.readAll(WireReader::readLong));
-			case 7 -> new Read(reader.readAll(WireReader::readString));
 			default -> throw new WireException("Unknown slot command " + kind);
 		};
+	}
+
+	private static SlotCommand readRecordQuery(WireReader reader) {
+		List<String> ids = reader.readAll(WireReader::readString);
+		return (reader.remaining() > 0) ? new ReadWithCheckpoints(ids, reader.readAll(WireReader::readString))
+				: new Read(ids);
 	}
 
 	private static Map<String, Long> readRemoved(WireReader reader) {

@@ -22,6 +22,10 @@
  * to a call with an idempotency key ({@code FailureCode}, {@code SentException}).</li>
  * </ul>
  * <p>
+ * A node is a Hazelcast member for a few seconds before it is refused, and owns slots of
+ * the directory during that time. If the format of a slot or of a directory command
+ * differs, the running cluster cannot use those slots until the node has left.
+ * <p>
  * Input from the network is fully validated before any of it takes effect, but this
  * validation is not a defense against attackers.
  */
