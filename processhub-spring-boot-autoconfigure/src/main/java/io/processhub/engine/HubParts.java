@@ -118,6 +118,7 @@ import io.processhub.engine.rows.DirectoryRestorer;
 import io.processhub.engine.rows.JournalCleaner;
 import io.processhub.engine.rows.OrphanedRowLookup;
 import io.processhub.engine.rows.OrphanedRowRecovery;
+import io.processhub.engine.rows.OutdatedRows;
 import io.processhub.engine.rows.PassivatedProcesses;
 import io.processhub.engine.rows.ProcessExpiry;
 import io.processhub.engine.rows.ProjectedRows;
@@ -326,6 +327,8 @@ final class HubParts {
 
 	final ProcessExpiry expiry;
 
+	final OutdatedRows outdatedRows;
+
 	final JournalCleaner journalCleaner;
 
 	final OrphanedRowLookup rowLookup;
@@ -412,7 +415,9 @@ final class HubParts {
 		this.presence = new ProcessPresence(this.context, this.registry, this.synchronizer, this.sleeping);
 		StateTranscoder states = new StateTranscoder(codec);
 		this.stored = new StoredProcesses(this.context, this.registry, this.directory, this.nodes, this.requests, types,
-				requests, this.busy, this::stateLeft, this.sleeping, states);
+				requests, this.busy, this::stateLeft, this.sleeping, states, settings.durability().keepRemoved());
+		this.outdatedRows = new OutdatedRows(this.context, this.registry, this.nodes, readiness, requests,
+				(store != null && store.messages() != null) ? store.messages().codec() : null);
 		this.lost = new DirectoryRestorer(this.context, this.registry, this.directory, types, requests);
 		this.separateClusters = new SeparateClusterDetector(this.context, this.registry, this.directory, readiness,
 				requests);

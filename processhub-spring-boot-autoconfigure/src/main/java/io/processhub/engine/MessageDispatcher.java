@@ -225,6 +225,7 @@ final class MessageDispatcher implements MessageReceiver {
 			case FAILED_REMINDERS ->
 				this.hub.requests.reply(member, frame.correlation(), this.hub.failedReminders.requested(frame.body()));
 			case REMOVE_ROWS -> reply(member, frame, this.hub.stored.removalForwarder().requested(frame.body()));
+			case UNLIST_ROWS -> reply(member, frame, this.hub.stored.unlistingForwarder().requested(frame.body()));
 			case STORE_METADATA -> reply(member, frame, this.hub.stored.metadataForwarder().requested(frame.body()));
 			case AWAIT_RECOVERY -> this.hub.requests.reply(member, frame.correlation(), emptyBody(null));
 			case WAITS -> this.hub.waitProbes.arrived(frame.body());

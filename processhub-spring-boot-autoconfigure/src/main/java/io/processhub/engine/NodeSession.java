@@ -161,6 +161,8 @@ final class NodeSession {
 			.thenCompose((read) -> withMemberList(MemberListUpdater::start))
 			.thenCompose((decided) -> this.startup.require("the directory of its processes to load from the cluster",
 					withRetries(this.hub.synchronizer::load, STARTUP_RETRIES)))
+			.thenCompose((loaded) -> this.startup.attempt("outdated rows to be set aside in the database",
+					this.hub.outdatedRows.beforeJoining()))
 			.thenCompose((loaded) -> this.startup.require("its stored processes to be restored from the database",
 					withRetries(() -> this.hub.lost.restore(!this.hub.nodes.cluster().view().targets().isEmpty()),
 							STARTUP_RETRIES)))
@@ -199,6 +201,7 @@ final class NodeSession {
 				this.hub.expiry.start();
 				this.hub.journalCleaner.start();
 				this.hub.orphanedRows.start();
+				this.hub.outdatedRows.start();
 				if (this.hub.storeTime != null) {
 					this.hub.storeTime.start(this.hub.context, this.hub.readiness);
 				}
