@@ -364,7 +364,7 @@ final class HubParts {
 		this.directory = new DirectoryClient(ports.directory(), this.registry, ports.membership(), initialMember);
 		this.requests = new Requests(this.context, ports.membership(), ports.messaging(), ports.broadcast());
 		this.supervisor = new ProcessSupervisor(settings.hubId(), localNode, settings.supervisor(), codec,
-				this.context.scheduler(), ports.workers(), ports.loopThreads(), ports.random(), this::reference,
+				this.context.scheduler(), ports.workers(), ports.userThreads(), ports.random(), this::reference,
 				listener, ports.observations(), ports.propagation(), ports.memory());
 		HubEnginePlacement placement = settings.placement();
 		NodeTraits traits = new NodeTraits((placement.zone() != null) ? placement.zone() : ports.membership().zone(),
