@@ -60,7 +60,7 @@ class ExchangeProcess implements Exchange, ProcessLifecycle {
 	@ProcessState
 	private final List<Prices> history = new ArrayList<>();
 
-	private long lastWatched;
+	private transient long lastWatched;
 
 	ExchangeProcess(ProcessContext context) {
 		this.context = context;

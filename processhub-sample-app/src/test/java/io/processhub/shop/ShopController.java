@@ -24,6 +24,7 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.SendOptions;
 import io.processhub.annotation.ErrorPolicy;
 import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.ProcessState;
 
 /**
  * Adds carts and orders to the sample application, whose payment provider can hang.
@@ -112,6 +113,7 @@ public class ShopController implements DisposableBean {
 	@HubProcess(value = "cart", onDemand = "cart-*")
 	static class CartProcess implements Cart {
 
+		@ProcessState
 		private int items;
 
 		@Override

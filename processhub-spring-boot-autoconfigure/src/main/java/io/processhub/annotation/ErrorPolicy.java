@@ -6,7 +6,10 @@
 package io.processhub.annotation;
 
 /**
- * Determines how an exception from a message handler affects the process.
+ * Determines how an exception from a message handler affects the process. Whether the
+ * changes of the handler are undone first depends on {@link HubProcess#atomic()}. A
+ * stored process whose handler has been rolled back does not crash under any policy,
+ * although {@link #RESTART} replaces its instance.
  *
  * @since 0.1.0
  */
@@ -28,8 +31,8 @@ public enum ErrorPolicy {
 
 	/**
 	 * The same instance continues after any exception from a handler, and keeps its
-	 * timers and the state as the handler left it. An exception that is not returned to a
-	 * caller is logged.
+	 * timers, unless a rollback requires a new instance. An exception that is not
+	 * returned to a caller is logged.
 	 */
 	CONTINUE
 

@@ -22,6 +22,11 @@ import io.processhub.RestartPolicy;
  * Marks a class as a process type. A process is an actor: it has an id and state, and
  * handles one message at a time. The class becomes a prototype bean, of which the hub
  * creates an instance for each process.
+ * <p>
+ * A field that can change must be annotated with {@link ProcessState}, or be declared
+ * {@code transient} if each instance may start with its initial value. Otherwise the
+ * application fails at startup, unless the field is injected, the class implements
+ * {@link io.processhub.process.HandoverAware}, or the type is {@link Durability#NONE}.
  *
  * @since 0.1.0
  */
@@ -56,11 +61,11 @@ public @interface HubProcess {
 	/**
 	 * Whether a static process of this type, which {@link #id()} or the configuration
 	 * declares, restarts with its state when a deployment has changed its argument or
-	 * other settings. By default, an existing process keeps its settings, and the hub
-	 * logs a warning.
+	 * other settings. If not, an existing process keeps its settings, and the hub logs a
+	 * warning.
 	 * @return whether static processes adopt changed settings
 	 */
-	boolean reconfigurable() default false;
+	boolean reconfigurable() default true;
 
 	/**
 	 * The class of the argument that processes of this type take, which must be
@@ -75,7 +80,7 @@ public @interface HubProcess {
 	 * properties.
 	 * <p>
 	 * For a process that is started at run time, the argument is checked against this
-	 * class only if the type uses {@link Durability#STORE}.
+	 * class only if the type is stored.
 	 * <p>
 	 * If this attribute is not set, a configured argument is not converted: scalar
 	 * values, including numbers, become a {@code String}, and structured values become a
@@ -121,16 +126,28 @@ public @interface HubProcess {
 	/**
 	 * Whether the changes of a handler that fails are undone: its changes to the state
 	 * and the reminders, its requests, and the messages that it has sent. This applies to
-	 * every kind of message, and needs no database transaction. The failure does not
-	 * count as a crash. Calls, timers, fields that are not part of the state, and changes
-	 * that a checkpoint or a transaction has committed are not undone.
+	 * every kind of message, and needs no database transaction. Calls, timers, fields
+	 * that are not part of the state, and changes that a checkpoint or a transaction has
+	 * committed are not undone.
 	 * <p>
 	 * The state is serialized before each handler that is not read-only, and one-way
 	 * messages are sent only after the handler has ended. A transaction that is declared
 	 * on a handler rolls back after a checked exception too.
+	 * <p>
+	 * A rollback restores the {@link ProcessState} fields with new objects. If the
+	 * handler has changed the state and the instance could still refer to the old
+	 * objects, the hub replaces the instance, which cancels its timers. That is the case
+	 * if the class implements {@code ProcessLifecycle} or {@code HandoverAware}, or has a
+	 * further field that holds neither a simple value nor an injected singleton.
+	 * <p>
+	 * After the rollback, the {@linkplain #onError() error policy} applies to a process
+	 * in memory. For a stored process, the failure does not count as a crash.
+	 * <p>
+	 * This attribute has no effect on a {@link io.processhub.process.HubRunnable},
+	 * because a rollback would also undo the changes of its loop.
 	 * @return whether handlers are atomic
 	 */
-	boolean atomic() default false;
+	boolean atomic() default true;
 
 	/**
 	 * Whether a handler may run on the thread of its caller, provided that the caller is
@@ -171,8 +188,13 @@ public @interface HubProcess {
 	 * before it is passivated, as a simple ({@code 15m}) or ISO-8601 duration of at least
 	 * one second. A passivated process is removed from memory and from the registry, and
 	 * the next message or reminder activates it again. A process with state must be
-	 * {@code durable = STORE}, so that the database keeps its state in the meantime. By
-	 * default, processes are not passivated.
+	 * stored, so that the database keeps its state in the meantime. The value
+	 * {@code never} keeps the processes in memory.
+	 * <p>
+	 * By default, a stored process is passivated after 15 minutes, unless it has a live
+	 * timer, a tag or metadata, or is a static or background process. A stated duration
+	 * applies to all processes whose id matches, and passivation cancels their timers. A
+	 * process that has a result and no timer is passivated after ten seconds at most.
 	 * @return the duration
 	 */
 	String idle() default "";
@@ -181,8 +203,7 @@ public @interface HubProcess {
 	 * How long a process may stay {@linkplain #idle() passivated} before it is deleted
 	 * with its state, as a simple ({@code 90d}) or ISO-8601 duration. A process does not
 	 * expire while it has a reminder, an open request or an unhandled durable message.
-	 * Requires {@code idle} and {@code durable = STORE}. By default, processes do not
-	 * expire.
+	 * Requires a stored on-demand type. By default, processes do not expire.
 	 * @return the time after which a passivated process is deleted
 	 */
 	String expireAfter() default "";
@@ -192,7 +213,7 @@ public @interface HubProcess {
 	 * a process keeps its entries, as a simple ({@code 30d}) or ISO-8601 duration that
 	 * may contain property placeholders. The journal lists the messages that the process
 	 * has handled and the requests that it has made, and is committed with the state.
-	 * Requires {@code durable = STORE}. By default, no journal is kept.
+	 * Requires a stored type. By default, no journal is kept.
 	 * @return the retention of entries
 	 */
 	String journal() default "";
@@ -207,8 +228,8 @@ public @interface HubProcess {
 
 	/**
 	 * Determines what happens to the state of a process of this type when its node is
-	 * lost. By default, the next instance resumes from a backup that is about a second
-	 * old.
+	 * lost. By default, each change is saved before the reply is sent: in the database if
+	 * the application has one, and otherwise in the memory of other nodes.
 	 * @return the durability of the state
 	 */
 	Durability durable() default Durability.AUTO;

@@ -12,11 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.convert.DurationStyle;
 
 import io.processhub.actuate.endpoint.HubCatalog;
 import io.processhub.autoconfigure.bind.TypedBinder;
-import io.processhub.context.HubProcessScanner;
 import io.processhub.context.HubProcesses;
 
 /**
@@ -36,8 +34,7 @@ public final class ConfiguredHubCatalog implements HubCatalog {
 	public ConfiguredHubCatalog(ProcessHubProperties properties, ConfigurableListableBeanFactory beanFactory) {
 		ConfiguredHubs configured = ConfiguredHubs.of(properties, beanFactory);
 		this.hubs = configured.hubs();
-		this.processes = HubProcessScanner.scan(beanFactory, configured.ids(), configured.primary(),
-				DurationStyle::detectAndParse);
+		this.processes = ProcessTypes.scan(configured, beanFactory);
 		this.typedBinder = new TypedBinder(beanFactory);
 	}
 

@@ -25,7 +25,6 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindHa
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -103,16 +102,16 @@ public final class ProcessHubAutoConfiguration {
 		UnknownPropertyWarnings.warn(environment, ConfigurationPropertyName.of(ProcessHubProperties.PREFIX),
 				ProcessHubProperties.class);
 		ConfiguredHubs configured = ConfiguredHubs.of(properties, beanFactory);
-		Map<String, HubProcesses> found = HubProcessScanner.scan(beanFactory, configured.ids(), configured.primary(),
-				DurationStyle::detectAndParse);
+		Map<String, HubProcesses> found = ProcessTypes.scan(configured, beanFactory);
 		TypedBinder typedBinder = new TypedBinder(beanFactory);
 		StrategyBeans strategyBeans = new StrategyBeans(beanFactory, environment);
 		StrategyResolver strategies = new StrategyResolver(strategyBeans, new StrategyOptions(environment));
 		Map<String, ValidatedHub> checked = new LinkedHashMap<>();
-		boolean stored = hasStore(beanFactory);
+		boolean stored = ProcessTypes.hasStore(beanFactory);
 		configured.hubs().forEach((id, hub) -> {
 			HubProcesses beans = found.getOrDefault(id, HubProcesses.NONE);
 			HubEngineStrategies resolved = strategies.resolve(id, hub);
+			UnusableDataSourceCheck.check(id, beans.types(), beanFactory);
 			ProcessTypes.check(id, resolved, beans.types(), stored);
 			StrategyWarnings.warn(id, resolved, beans.types());
 			WorkflowStoreCheck.check(id, beans.types().values(), hub.durability(),
@@ -147,11 +146,6 @@ public final class ProcessHubAutoConfiguration {
 		managed.setPauseable(stored && properties.store().type() != StoreProperties.Type.MEMORY
 				&& environment.containsProperty(ClusterName.GENERATED_PROPERTY) && !schedulers.getObject().isManual());
 		return managed;
-	}
-
-	private static boolean hasStore(ConfigurableListableBeanFactory beanFactory) {
-		return beanFactory.getBeanNamesForType(StoreCodec.class, true, false).length > 0
-				&& beanFactory.getBeanNamesForType(ProcessStore.class, true, false).length > 0;
 	}
 
 	@Bean

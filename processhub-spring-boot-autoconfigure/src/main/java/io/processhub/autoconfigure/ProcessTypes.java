@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
@@ -24,12 +25,14 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.context.HubConfigurationException;
+import io.processhub.context.HubProcessScanner;
 import io.processhub.context.HubProcesses;
 import io.processhub.engine.HubEngineStrategies;
 import io.processhub.logging.ErrorText;
 import io.processhub.process.StateUpgrade;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.store.NamedValues;
+import io.processhub.store.ProcessStore;
 import io.processhub.store.StoreCodec;
 import io.processhub.strategy.redundancy.Replication;
 import io.processhub.supervisor.definition.ProcessType;
@@ -42,6 +45,30 @@ import io.processhub.value.ValueRefusedException;
 final class ProcessTypes {
 
 	private ProcessTypes() {
+	}
+
+	/**
+	 * Find the process types of all hubs.
+	 */
+	static Map<String, HubProcesses> scan(ConfiguredHubs configured, ConfigurableListableBeanFactory beanFactory) {
+		Durability single = hasStore(beanFactory) ? Durability.STORE : Durability.CLUSTER;
+		Map<String, Durability> safest = new LinkedHashMap<>();
+		configured.hubs()
+			.forEach((id, hub) -> safest.put(id,
+					"singularity".equals(hub.redundancy().strategy()) ? single : Durability.PERIODIC));
+		return HubProcessScanner.scan(beanFactory, safest, configured.primary());
+	}
+
+	/**
+	 * Return whether the application has a store, or a database that is meant to be one.
+	 */
+	static boolean hasStore(ListableBeanFactory beanFactory) {
+		return hasBean(beanFactory, StoreDatabase.class)
+				|| (hasBean(beanFactory, StoreCodec.class) && hasBean(beanFactory, ProcessStore.class));
+	}
+
+	private static boolean hasBean(ListableBeanFactory beanFactory, Class<?> type) {
+		return beanFactory.getBeanNamesForType(type, true, false).length > 0;
 	}
 
 	static void check(String hub, HubEngineStrategies strategies, Map<String, ProcessType> types, boolean store) {
@@ -60,9 +87,8 @@ final class ProcessTypes {
 			throw new InvalidHubPropertyException("processhub.store.type",
 					"The process types %s of hub '%s' are durable = STORE, but there is no store.".formatted(stored,
 							hub),
-					"Set 'processhub.store.type' to 'jdbc' and add spring-boot-starter-jdbc and "
-							+ "spring-boot-starter-jackson, or define a bean of type ProcessStore."
-							+ WorkflowStoreCheck.USE_MEMORY,
+					"Add spring-boot-starter-jdbc with a DataSource, and leave 'processhub.store.type' unset, "
+							+ "or define a bean of type ProcessStore." + WorkflowStoreCheck.USE_MEMORY,
 					null);
 		}
 		List<String> onDemand = names(types, (type) -> type.onDemand() != null);
@@ -82,7 +108,7 @@ final class ProcessTypes {
 
 	/**
 	 * Return the process types with a JSON serializer attached to each type that has
-	 * state.
+	 * state or is stored.
 	 * @param codec the codec that converts state to JSON, or {@code null} if there is
 	 * none
 	 * @param beanFactory the bean factory in which to look for {@link StateUpgrade} beans
@@ -91,12 +117,7 @@ final class ProcessTypes {
 			ListableBeanFactory beanFactory) {
 		Map<String, ProcessType> types = new LinkedHashMap<>(beans.types());
 		if (codec != null) {
-			beans.states()
-				.forEach(
-						(name, state) -> types.computeIfPresent(name,
-								(key, type) -> type.withJsonSerializer(new JsonStateSerializer(codec, state,
-										beans.arguments().getOrDefault(name, Object.class),
-										upgrade(state, beanFactory)))));
+			types.replaceAll((name, type) -> withSerializer(type, beans, codec, beanFactory));
 			types.values().forEach(ProcessTypes::checkJsonTypes);
 		}
 		types.values()
@@ -109,6 +130,19 @@ final class ProcessTypes {
 						"Add spring-boot-starter-jackson, or let its class implement HandoverAware.");
 			});
 		return types;
+	}
+
+	private static ProcessType withSerializer(ProcessType type, HubProcesses beans, StoreCodec codec,
+			ListableBeanFactory beanFactory) {
+		Type state = beans.states().get(type.name());
+		Class<?> argument = beans.arguments().getOrDefault(type.name(), Object.class);
+		if (state != null) {
+			return type
+				.withJsonSerializer(new JsonStateSerializer(codec, state, argument, upgrade(state, beanFactory)));
+		}
+		// A stored type without state needs JSON for its argument and its reminders
+		return (type.durability() == Durability.STORE)
+				? type.withJsonSerializer(new JsonStateSerializer(codec, Object.class, argument)) : type;
 	}
 
 	/**

@@ -13,7 +13,6 @@ import org.apache.commons.logging.LogFactory;
 
 import io.processhub.engine.HubEngineStrategies;
 import io.processhub.process.HandoverAware;
-import io.processhub.process.HubRunnable;
 import io.processhub.process.RoleAware;
 import io.processhub.strategy.RedundancySignal;
 import io.processhub.strategy.migration.HotSwap;
@@ -54,17 +53,11 @@ final class StrategyWarnings {
 
 	/**
 	 * Return whether only the handover preserves the current state of a type in a
-	 * migration. A background process does not save each change, and with {@code STORE}
-	 * it continues from its last checkpoint even after a handover.
+	 * migration.
 	 */
 	private static boolean needsHandover(ProcessType type) {
 		boolean stateful = type.states().access() != null || isA(HandoverAware.class, type);
-		return stateful && switch (type.states().durability()) {
-			case NONE, PERIODIC -> true;
-			case AUTO -> false;
-			case CLUSTER -> isA(HubRunnable.class, type);
-			case STORE -> false;
-		};
+		return stateful && !type.states().isWriteThrough();
 	}
 
 	private static boolean isA(Class<?> callback, ProcessType type) {

@@ -12,8 +12,6 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.function.Function;
 
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -29,10 +27,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
-import io.processhub.annotation.Durability;
-import io.processhub.process.ConflictAware;
 import io.processhub.process.HandoverAware;
-import io.processhub.process.HubRunnable;
 import io.processhub.supervisor.handler.MessageHandlers;
 import io.processhub.supervisor.handler.MessageTypes;
 import io.processhub.supervisor.handler.OnMessageHandlers;
@@ -46,8 +41,6 @@ import io.processhub.supervisor.handler.OnMessageHandlers;
  * they are proxied
  */
 record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass) {
-
-	private static final Log logger = LogFactory.getLog(HandlerMethods.class);
 
 	static HandlerMethods of(ConfigurableListableBeanFactory beanFactory, String beanName) {
 		Class<?> targetClass = AutoProxyUtils.determineTargetClass(beanFactory, beanName);
@@ -104,60 +97,6 @@ record HandlerMethods(String beanName, Class<?> userClass, Class<?> exposedClass
 					"The @HubProcess bean '%s' %s, but Spring makes a new instance for each event, so no process gets it."
 						.formatted(this.beanName, listener),
 					"Listen in a singleton bean, and send the process a message, which reaches it on any node.");
-		}
-	}
-
-	/**
-	 * Return the effective durability of the process type, which differs from the
-	 * declared one in two cases:
-	 * <ul>
-	 * <li>A stateless process has nothing to persist, so it gets {@code NONE}. Declaring
-	 * {@code CLUSTER} or {@code STORE} for it is an error.</li>
-	 * <li>For a {@link ConflictAware} process, {@code AUTO} becomes {@code NONE}. If one
-	 * side of a network partition restored the process from a checkpoint, the later merge
-	 * would apply the changes in that checkpoint twice.</li>
-	 * </ul>
-	 */
-	Durability durability(String hub, Durability wanted, @Nullable StateFields fields) {
-		if (fields != null || HandoverAware.class.isAssignableFrom(this.userClass)) {
-			wanted = (wanted == Durability.AUTO) ? Durability.PERIODIC : wanted;
-			if (wanted == Durability.PERIODIC && ConflictAware.class.isAssignableFrom(this.userClass)) {
-				logger.warn("The @HubProcess bean '" + this.beanName + "' implements ConflictAware, so its state has "
-						+ "no backup with durable = AUTO, and is lost if its node is killed. Set 'durable' to NONE to "
-						+ "accept that, or to CLUSTER if mergeState() tolerates changes that both instances contain");
-				return Durability.NONE;
-			}
-			return wanted;
-		}
-		if (wanted == Durability.CLUSTER || wanted == Durability.STORE) {
-			throw new HubConfigurationException(hub,
-					"The @HubProcess bean '%s' is durable = %s, but has no state that could be saved."
-						.formatted(this.beanName, wanted),
-					"Put @ProcessState on the fields of %s that are its state, or remove 'durable'."
-						.formatted(this.userClass.getName()));
-		}
-		return Durability.NONE;
-	}
-
-	/**
-	 * Check that a process type with an idle timeout can be passivated. A stateful
-	 * process cannot be passivated unless it is stored, because it would lose its state.
-	 * A background process ({@code HubRunnable}) cannot either, because its work would be
-	 * interrupted.
-	 */
-	void checkPassivation(String hub, Durability durability, @Nullable StateFields fields) {
-		if (HubRunnable.class.isAssignableFrom(this.userClass)) {
-			throw new HubConfigurationException(hub,
-					"The @HubProcess bean '%s' sets 'idle', but is a HubRunnable, which is never idle.".formatted(
-							this.beanName),
-					"Remove 'idle', or let timers and reminders do the work of the loop.");
-		}
-		boolean stateful = fields != null || HandoverAware.class.isAssignableFrom(this.userClass);
-		if (stateful && durability != Durability.STORE) {
-			throw new HubConfigurationException(hub,
-					"The @HubProcess bean '%s' sets 'idle', but would lose its state when it is passivated."
-						.formatted(this.beanName),
-					"Set 'durable' to Durability.STORE, or remove 'idle'.");
 		}
 	}
 

@@ -38,7 +38,7 @@ final class OutcomeHandlerCheck {
 				throw new HubConfigurationException(hub,
 						"The process type '%s' has @OnReply or @OnFailure methods, but only a stored process can make requests."
 							.formatted(type.name()),
-						"Set 'durable' to Durability.STORE.");
+						"Use durable = STORE, which is the default if the application has a DataSource.");
 			}
 			for (TaskType task : tasks) {
 				MessageTypes.mostSpecific(replies.byRequest().keySet(), task.argumentType())

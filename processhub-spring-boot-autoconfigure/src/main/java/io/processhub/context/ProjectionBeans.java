@@ -24,7 +24,6 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.processhub.annotation.Durability;
-import io.processhub.annotation.HubProcess;
 import io.processhub.process.HubRunnable;
 import io.processhub.process.StateProjection;
 import io.processhub.state.Projection;
@@ -53,7 +52,8 @@ final class ProjectionBeans {
 	 * Return the projections whose type argument is the class of a process or one of its
 	 * supertypes, or {@code null} if there are none.
 	 */
-	@Nullable Projection find(HandlerMethods process, HubProcess annotation, String hub) {
+	@Nullable Projection find(HandlerMethods process, ProcessAttributes attributes, Durability durability) {
+		String hub = attributes.hub();
 		List<String> names = names(this.beanFactory).stream()
 			.filter((name) -> processClass(name, hub).isAssignableFrom(process.userClass()))
 			.toList();
@@ -63,10 +63,10 @@ final class ProjectionBeans {
 		this.used.addAll(names);
 		String subject = "The StateProjection '%s' of the @HubProcess bean '%s'".formatted(names.get(0),
 				process.beanName());
-		if (annotation.durable() != Durability.STORE || annotation.callerRuns()
+		if (durability != Durability.STORE || attributes.annotation().callerRuns()
 				|| HubRunnable.class.isAssignableFrom(process.userClass())) {
 			throw new HubConfigurationException(hub, subject + " cannot share a transaction with the state.",
-					"Set 'durable' to Durability.STORE, and use neither 'callerRuns' nor HubRunnable.");
+					"Use durable = STORE, which is the default if the application has a DataSource, and use neither 'callerRuns' nor HubRunnable.");
 		}
 		Consumer<Runnable> transactions = ClassUtils.isPresent("org.springframework.transaction.TransactionManager",
 				getClass().getClassLoader()) ? ProjectionTransactions.find(this.beanFactory) : null;

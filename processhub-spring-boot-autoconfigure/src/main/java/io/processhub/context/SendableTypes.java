@@ -17,7 +17,6 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.core.ResolvableType;
 
 import io.processhub.annotation.Durability;
-import io.processhub.annotation.HubProcess;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.store.NamedValues;
 import io.processhub.supervisor.definition.ProcessType;
@@ -68,11 +67,11 @@ public final class SendableTypes {
 	 * {@link #check} to verify. A type is omitted if its values are serialized as JSON
 	 * instead of with the hub's codec.
 	 */
-	static List<DeclaredValue> ofInstances(HubProcess annotation, Type state) {
-		if (annotation.durable() == Durability.STORE) {
+	static List<DeclaredValue> ofInstances(Durability durability, Class<?> argumentType, Type state) {
+		if (durability == Durability.STORE) {
 			return List.of();
 		}
-		DeclaredValue argument = new DeclaredValue("the argument", ResolvableType.forClass(annotation.argumentType()));
+		DeclaredValue argument = new DeclaredValue("the argument", ResolvableType.forClass(argumentType));
 		return (state instanceof NamedValues) ? List.of(argument)
 				: List.of(argument, new DeclaredValue("the state", ResolvableType.forType(state)));
 	}

@@ -18,15 +18,13 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.process.EarlierState;
 import io.processhub.process.StateUpgrade;
 import io.processhub.store.StoreCodec;
-import io.processhub.value.PeerVersions;
 
 /**
  * Serializes the state and the start argument of a process type as JSON.
  *
  * @param codec the JSON codec
  * @param stateType the type of the state
- * @param argumentType the class of the argument, or {@code Object} for strings, numbers,
- * lists and maps
+ * @param argumentType the class of the argument, or {@code Object} if none is declared
  * @param upgrade converts state with an earlier {@code stateVersion}, or {@code null} if
  * such state is read like the current version
  */
@@ -41,20 +39,12 @@ public record JsonStateSerializer(StoreCodec codec, Type stateType, Class<?> arg
 	}
 
 	/**
-	 * Return the serializer for one hub.
-	 * @param peers reports whether the hub has older nodes
-	 * @return a serializer that writes only what all nodes of the hub can read
-	 */
-	public JsonStateSerializer forHub(PeerVersions peers) {
-		return new JsonStateSerializer(this.codec.forHub(peers), this.stateType, this.argumentType, this.upgrade);
-	}
-
-	/**
 	 * Return whether an argument has a supported class, so that it can be read back after
 	 * a full cluster restart.
 	 */
 	public boolean supportsArgument(Object argument) {
-		return (this.argumentType != Object.class) ? this.argumentType.isInstance(argument)
+		// An exact codec records the class of a value that differs from the declared type
+		return (this.argumentType != Object.class || this.codec.isExact()) ? this.argumentType.isInstance(argument)
 				: argument instanceof String || argument instanceof Number || argument instanceof Boolean
 						|| argument instanceof Collection || argument instanceof Map;
 	}

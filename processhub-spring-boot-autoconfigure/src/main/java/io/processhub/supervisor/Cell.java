@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
 import io.processhub.memory.MemoryBudget;
+import io.processhub.state.ProcessResult;
 import io.processhub.supervisor.CellPhase.Phase;
 import io.processhub.supervisor.Turn.Work;
 import io.processhub.supervisor.definition.Activation;
 import io.processhub.supervisor.definition.CellDescriptor;
+import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.persistence.MessageOutput;
 import io.processhub.supervisor.persistence.StatePersistence;
@@ -236,7 +238,7 @@ final class Cell extends StoppableCell {
 		if (running.crash() != null) {
 			return persistence.hasUnsavedRetry() ? Work.SAVE_RETRY : Work.CRASH;
 		}
-		if (persistence.isFlushDue() && !running.isRunnable()) {
+		if (persistence.isFlushDue() && running.isSavedByHub()) {
 			return Work.SAVE;
 		}
 		if (running.isEnded()) {
@@ -314,7 +316,7 @@ final class Cell extends StoppableCell {
 	}
 
 	private boolean isUnsaved(@Nullable Instance running) {
-		if (running == null || phase() != Phase.UP || running.isRunnable()) {
+		if (running == null || phase() != Phase.UP || !running.isSavedByHub()) {
 			return false;
 		}
 		return (running.crash() != null) ? persistence().hasUnsavedRetry() || persistence().isWriting()
@@ -644,13 +646,19 @@ final class Cell extends StoppableCell {
 	 * @param now the current value of the monotonic clock
 	 */
 	synchronized boolean isIdle(long now) {
-		Duration idle = type().idle(this.id);
+		OnDemand onDemand = type().onDemand();
+		Instance running = instance();
+		if (onDemand == null || running == null) {
+			return false;
+		}
+		Duration idle = onDemand.idleTime(spec(), running.hasTimers(),
+				reminders().get(ProcessResult.REMINDER_NAME) != null);
 		int ticks = (int) Math.floorDiv(now, NANOS_PER_TICK) - this.lastActiveAt;
 		if (idle == null || ticks * NANOS_PER_TICK < TimeUnit.NANOSECONDS.convert(idle)) {
 			return false;
 		}
 		return phase() == Phase.UP && this.turn == null && !isEnding() && nextWork() == Work.NONE && isEmpty()
-				&& !requiredInstance().hasSubscribers() && persistence().canPassivate();
+				&& !running.hasSubscribers() && persistence().canPassivate();
 	}
 
 }

@@ -180,9 +180,6 @@ final class HandlerInvocation {
 			this.stream = call;
 			return call.call().decode(this.context.codec);
 		}
-		if (message instanceof StateOffer.Idempotent offer) {
-			return offer.decode(this.cell.type(), this.context.codec);
-		}
 		if (message instanceof StateOffer offer) {
 			return offer.decode(this.cell.type(), this.context.codec);
 		}
@@ -350,7 +347,7 @@ final class HandlerInvocation {
 		}
 		this.turn.commit(HandlerCommit.begin(this.instance, this.envelope, handler, message, this.idempotentCall,
 				HandlerJournal.begin(this.instance, this.envelope, handler, message, this.observation)));
-		if (message instanceof StateOffer.OtherState other && other.id() != null) {
+		if (message instanceof StateOffer.OtherState other) {
 			// Record the merge first, because a checkpoint or an exception in the handler
 			// can keep a part of its changes
 			if (!this.persistence.addMerge(other.id())) {
@@ -558,16 +555,13 @@ final class HandlerInvocation {
 	 * instance or lets it continue.
 	 */
 	private void failed(Throwable error) {
-		ErrorPolicy policy = this.cell.type().onError();
 		if (this.envelope instanceof DurableDelivery delivery && delivery.isPartOfState()) {
 			// Discard all changes of the handler, because the durable message will be
 			// redelivered
 			this.instance.rollBack(error);
 		}
-		else if (policy == ErrorPolicy.RESTART || (policy == ErrorPolicy.REPLY && !this.envelope.isCall())) {
-			if (!(this.envelope instanceof InstanceTimer)) {
-				this.instance.crashedOverMessage();
-			}
+		else if (isFatal()) {
+			recordCauseOfCrash();
 			this.instance.crash(error);
 		}
 		else if (!this.envelope.isCall() || this.mergeId != null) {
@@ -578,9 +572,24 @@ final class HandlerInvocation {
 	}
 
 	/**
-	 * Handle an exception from a handler whose changes have been rolled back. This does
-	 * not count as a crash under any error policy, although {@code RESTART} still
-	 * replaces the instance.
+	 * Return whether the error policy lets an exception for this message crash the
+	 * instance.
+	 */
+	private boolean isFatal() {
+		ErrorPolicy policy = this.cell.type().onError();
+		return policy == ErrorPolicy.RESTART || (policy == ErrorPolicy.REPLY && !this.envelope.isCall());
+	}
+
+	private void recordCauseOfCrash() {
+		if (!(this.envelope instanceof InstanceTimer)) {
+			this.instance.crashedOverMessage();
+		}
+	}
+
+	/**
+	 * Handle an exception from a handler whose changes have been rolled back. The error
+	 * policy applies to a process in memory. For a stored process, the exception does not
+	 * count as a crash, although {@code RESTART} still replaces the instance.
 	 */
 	private void rolledBack(Throwable error) {
 		if (this.mergeId != null) {
@@ -589,7 +598,12 @@ final class HandlerInvocation {
 		if (this.envelope instanceof DurableDelivery delivery) {
 			delivery.rollBack(this.cell);
 		}
-		else if (!this.envelope.isCall()) {
+		if (!this.cell.type().isStored() && isFatal()) {
+			recordCauseOfCrash();
+			this.instance.crashAfterSave(error);
+			return;
+		}
+		if (!this.envelope.isCall() && !(this.envelope instanceof DurableDelivery)) {
 			this.context.handlerErrors.log(this.cell, error);
 		}
 		if (this.cell.type().onError() == ErrorPolicy.RESTART) {

@@ -22,6 +22,7 @@ import io.processhub.HubNode;
 import io.processhub.ProcessReference;
 import io.processhub.ProcessRole;
 import io.processhub.directory.StoredSpec;
+import io.processhub.process.HandoverAware;
 import io.processhub.process.HubRunnable;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessStart;
@@ -86,6 +87,17 @@ final class Instance implements ProcessContext, InstanceHandle {
 	private @Nullable InstanceStreams streams;
 
 	private @Nullable Throwable crash;
+
+	/**
+	 * The exception of a handler that has been rolled back, if it counts as a crash.
+	 */
+	private volatile @Nullable Throwable deferredCrash;
+
+	/**
+	 * Whether the loop has returned without a crash, so that the state is consistent and
+	 * is accessed only by the thread that has the turn.
+	 */
+	private boolean loopCompleted;
 
 	/**
 	 * Whether the crash was caused by a message other than one of the instance's own
@@ -208,6 +220,11 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	@Override
+	public boolean isStateful() {
+		return this.cell.type().states().access() != null || this.target instanceof HandoverAware;
+	}
+
+	@Override
 	public boolean isRunnable() {
 		return this.target instanceof HubRunnable;
 	}
@@ -293,8 +310,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 		}
 	}
 
-	// The caller of hasSubscribers(), close(), loop() and loopEnded() must hold the
-	// cell's monitor
+	// The caller of the methods from here to hasTimers() must hold the cell's monitor
 
 	boolean hasSubscribers() {
 		return this.streams != null && !this.streams.isEmpty();
@@ -332,13 +348,31 @@ final class Instance implements ProcessContext, InstanceHandle {
 	/**
 	 * Record that the loop has ended.
 	 * @param error the exception from the loop, or {@code null} if it returned normally
+	 * @param abandoned whether the loop is still running, because it has ignored its
+	 * interrupt
 	 */
-	void loopEnded(@Nullable Throwable error) {
+	void loopEnded(@Nullable Throwable error, boolean abandoned) {
 		if (!this.closed) {
 			this.crash = error;
 			this.ended = error == null;
 			close();
 		}
+		if (this.crash == null && !abandoned && !this.loopCompleted) {
+			this.loopCompleted = true;
+			this.cell.persistence().onLoopCompleted();
+		}
+	}
+
+	/**
+	 * Return whether the hub may save the state between two messages. The state of a
+	 * background process belongs to its loop until that loop has returned.
+	 */
+	boolean isSavedByHub() {
+		return !isRunnable() || this.loopCompleted;
+	}
+
+	boolean hasTimers() {
+		return this.timers != null && !this.timers.isEmpty();
 	}
 
 	/**
@@ -474,6 +508,19 @@ final class Instance implements ProcessContext, InstanceHandle {
 			this.ended = true;
 			close();
 		}
+	}
+
+	/**
+	 * Crash once the state has been persisted. An immediate crash would discard the
+	 * changes of earlier messages, although a rollback has left the state intact.
+	 */
+	void crashAfterSave(Throwable cause) {
+		this.deferredCrash = cause;
+		replace();
+	}
+
+	@Nullable Throwable deferredCrash() {
+		return this.deferredCrash;
 	}
 
 	boolean isRolledBack() {

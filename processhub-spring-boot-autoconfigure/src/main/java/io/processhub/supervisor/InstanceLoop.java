@@ -72,7 +72,7 @@ final class InstanceLoop implements Runnable {
 		catch (Throwable ex) {
 			error = ex;
 		}
-		ended(error);
+		ended(error, false);
 	}
 
 	/**
@@ -104,19 +104,19 @@ final class InstanceLoop implements Runnable {
 				SupervisorContext.logger.error(cell.context.describe(cell.id,
 						"its loop did not return when it was interrupted, and was abandoned; it may still run"
 								+ StopBatch.describe(cell.id, stuck)));
-				ended(null);
+				ended(null, true);
 			}
 		});
 	}
 
-	private void ended(@Nullable Throwable error) {
+	private void ended(@Nullable Throwable error, boolean abandoned) {
 		Cell cell = this.instance.cell();
 		cell.change(() -> {
 			this.thread = null;
 			if (cell.instance() != this.instance) {
 				return false;
 			}
-			this.instance.loopEnded(error);
+			this.instance.loopEnded(error, abandoned);
 			return true;
 		});
 	}

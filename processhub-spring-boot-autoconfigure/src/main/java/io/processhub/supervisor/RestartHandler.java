@@ -69,9 +69,19 @@ final class RestartHandler {
 	}
 
 	/**
-	 * Handle an instance that has ended normally, or that is replaced after a rollback.
+	 * Handle an instance that has ended normally, or that is replaced or crashes after a
+	 * rollback.
 	 */
 	void handleEnd() {
+		Throwable crash = this.instance.deferredCrash();
+		if (crash != null) {
+			this.instance.endStreams(false);
+			if (shouldRestart(crash)) {
+				keepState();
+			}
+			InstanceDisposal.run(this.instance, null, () -> restart(crash, this.instance.hasCrashedOverMessage()));
+			return;
+		}
 		if (this.instance.isRolledBack()) {
 			this.instance.endStreams(false);
 			keepState();

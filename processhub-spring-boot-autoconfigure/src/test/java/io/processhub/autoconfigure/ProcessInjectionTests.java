@@ -35,6 +35,7 @@ import org.springframework.context.annotation.Scope;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 import io.processhub.test.ProcessHubTestAutoConfiguration;
 
@@ -148,6 +149,7 @@ class ProcessInjectionTests {
 	@HubProcess(value = "counter", onDemand = "counter-*")
 	static class CounterProcess implements Counter {
 
+		@ProcessState
 		private int count;
 
 		@Override

@@ -212,7 +212,7 @@ class StaticProcessRollingRestartTests {
 	@HubProcess("raw")
 	static class Raw implements ProcessLifecycle {
 
-		private Object argument;
+		private transient Object argument;
 
 		@Override
 		public void started(ProcessContext context) {

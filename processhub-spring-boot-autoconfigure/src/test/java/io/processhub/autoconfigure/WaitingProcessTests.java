@@ -127,7 +127,7 @@ class WaitingProcessTests {
 
 		private final ProcessHubOperations hub;
 
-		private String id = "";
+		private transient String id = "";
 
 		Asking(ProcessHubOperations hub) {
 			this.hub = hub;

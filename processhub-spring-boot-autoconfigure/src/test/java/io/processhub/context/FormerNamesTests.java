@@ -6,10 +6,9 @@
 package io.processhub.context;
 
 import java.io.Serializable;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
@@ -123,7 +122,7 @@ class FormerNamesTests {
 		assertThat(StoredNames.of(Moved.Nested[][].class)).isEqualTo("[[Lcom.example.Shop$Till$Open;");
 		assertThat(StoredNames.of(RenamedCart.class)).isEqualTo(RenamedCart.class.getName());
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext(Moved.class)) {
-			assertThat(HubProcessScanner.scan(context.getBeanFactory(), Set.of("hub"), "hub", Duration::parse)
+			assertThat(HubProcessScanner.scan(context.getBeanFactory(), Map.of("hub", Durability.STORE), "hub")
 				.get("hub")
 				.types()
 				.values()).filteredOn((type) -> !type.isAlias())

@@ -5,9 +5,7 @@
 
 package io.processhub.context;
 
-import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,6 +25,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.type.AnnotationMetadata;
 
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.context.samename.Caches;
 
@@ -49,7 +48,7 @@ class HubProcessBeanNamesTests {
 				.contains("cache")
 				.containsAnyOf("cache@orders", "cache@devices");
 			Map<String, HubProcesses> found = HubProcessScanner.scan(context.getBeanFactory(),
-					Set.of("orders", "devices"), "orders", Duration::parse);
+					Map.of("orders", Durability.CLUSTER, "devices", Durability.CLUSTER), "orders");
 			assertThat(found.get("orders").types()).containsOnlyKeys("cache");
 			assertThat(found.get("devices").types()).containsOnlyKeys("cache");
 			assertThat(context.getBeanNamesForType(Caches.class)).containsExactly("caches");
@@ -87,8 +86,8 @@ class HubProcessBeanNamesTests {
 		SpringApplication application = new SpringApplication(sources);
 		application.setWebApplicationType(WebApplicationType.NONE);
 		try (ConfigurableApplicationContext context = application.run()) {
-			return HubProcessScanner.scan(context.getBeanFactory(), Set.of("orders", "devices"), "orders",
-					Duration::parse);
+			return HubProcessScanner.scan(context.getBeanFactory(),
+					Map.of("orders", Durability.CLUSTER, "devices", Durability.CLUSTER), "orders");
 		}
 	}
 

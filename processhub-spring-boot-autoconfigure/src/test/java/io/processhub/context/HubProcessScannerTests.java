@@ -8,10 +8,8 @@ package io.processhub.context;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.annotation.PostConstruct;
@@ -208,7 +206,7 @@ class HubProcessScannerTests {
 	void processMustNotForgetAnythingWhenItSleeps() {
 		assertThatExceptionOfType(HubConfigurationException.class).isThrownBy(() -> scan("orders", Forgetful.class))
 			.withMessageContaining("would lose its state when it is passivated")
-			.withMessageContaining("Durability.STORE");
+			.withMessageContaining("durable = STORE");
 		assertThatExceptionOfType(HubConfigurationException.class).isThrownBy(() -> scan("orders", Looping.class))
 			.withMessageContaining("is a HubRunnable, which is never idle");
 		assertThatExceptionOfType(HubConfigurationException.class).isThrownBy(() -> scan("orders", Unwoken.class))
@@ -240,17 +238,8 @@ class HubProcessScannerTests {
 	}
 
 	private static Map<String, HubProcesses> scan(AnnotationConfigApplicationContext context) {
-		return HubProcessScanner.scan(context.getBeanFactory(), new LinkedHashSet<>(List.of("orders", "payments")),
-				"orders", HubProcessScannerTests::duration);
-	}
-
-	private static Duration duration(String text) {
-		try {
-			return Duration.parse(text);
-		}
-		catch (DateTimeParseException ex) {
-			throw new IllegalArgumentException(ex);
-		}
+		return HubProcessScanner.scan(context.getBeanFactory(),
+				new TreeMap<>(Map.of("orders", Durability.CLUSTER, "payments", Durability.CLUSTER)), "orders");
 	}
 
 	@HubProcess(value = "detailed", hub = "payments", id = "static-1", restart = RestartPolicy.TRANSIENT,
@@ -262,7 +251,7 @@ class HubProcessScannerTests {
 	@HubProcess
 	static class Plain {
 
-		private boolean initialized;
+		private transient boolean initialized;
 
 		Plain() {
 			constructed.incrementAndGet();

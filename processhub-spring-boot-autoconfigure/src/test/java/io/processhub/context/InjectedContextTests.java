@@ -5,8 +5,7 @@
 
 package io.processhub.context;
 
-import java.time.Duration;
-import java.util.Set;
+import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +14,7 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Scope;
 
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.process.ProcessContext;
 import io.processhub.supervisor.definition.ProcessType.InstanceFactory;
@@ -66,8 +66,7 @@ class InjectedContextTests {
 	}
 
 	private static InstanceFactory factory(AnnotationConfigApplicationContext context, String type) {
-		return HubProcessScanner
-			.scan(context.getBeanFactory(), Set.of("orders"), "orders", (text) -> Duration.parse(text))
+		return HubProcessScanner.scan(context.getBeanFactory(), Map.of("orders", Durability.CLUSTER), "orders")
 			.get("orders")
 			.types()
 			.get(type)

@@ -5,8 +5,7 @@
 
 package io.processhub.context;
 
-import java.time.Duration;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.annotation.PreDestroy;
@@ -18,6 +17,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.EnableAspectJAutoProxy;
 
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.process.HandoverAware;
@@ -79,8 +79,7 @@ class ProxiedHubProcessTests {
 	}
 
 	private static ProcessType type(AnnotationConfigApplicationContext context) {
-		return HubProcessScanner
-			.scan(context.getBeanFactory(), Set.of("orders"), "orders", (text) -> Duration.parse(text))
+		return HubProcessScanner.scan(context.getBeanFactory(), Map.of("orders", Durability.CLUSTER), "orders")
 			.get("orders")
 			.types()
 			.get("counter");

@@ -5,10 +5,9 @@
 
 package io.processhub.context;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 import org.aspectj.lang.JoinPoint;
 import org.aspectj.lang.annotation.Aspect;
@@ -22,6 +21,7 @@ import org.springframework.test.util.AopTestUtils;
 
 import io.processhub.ProcessRole;
 import io.processhub.StopReason;
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.context.base.Tally;
@@ -109,7 +109,7 @@ class ProxyTargetsTests {
 			this.context.refresh();
 		}
 		ProcessType type = HubProcessScanner
-			.scan(this.context.getBeanFactory(), Set.of("orders"), "orders", (text) -> Duration.parse(text))
+			.scan(this.context.getBeanFactory(), Map.of("orders", Durability.CLUSTER), "orders")
 			.get("orders")
 			.types()
 			.get(process.getSimpleName());
@@ -144,7 +144,7 @@ class ProxyTargetsTests {
 
 	abstract static class WithName implements Named {
 
-		private String name = "";
+		private transient String name = "";
 
 		@Override
 		public final void name(String name) {
@@ -161,7 +161,7 @@ class ProxyTargetsTests {
 	@HubProcess("FinalHandler")
 	static class FinalHandler extends WithName {
 
-		private int count;
+		private transient int count;
 
 		@OnMessage
 		final int add(Integer amount) {

@@ -6,10 +6,8 @@
 package io.processhub.context;
 
 import java.lang.reflect.Type;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -58,8 +56,7 @@ class StoredStateTypeTests {
 
 	private static @Nullable Type stateOf(Class<?> process) {
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext(process)) {
-			return HubProcessScanner
-				.scan(context.getBeanFactory(), Set.of("hub"), "hub", (text) -> Duration.parse("PT" + text))
+			return HubProcessScanner.scan(context.getBeanFactory(), Map.of("hub", Durability.CLUSTER), "hub")
 				.get("hub")
 				.states()
 				.get("process");

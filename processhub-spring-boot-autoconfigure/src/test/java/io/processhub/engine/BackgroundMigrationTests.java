@@ -36,28 +36,29 @@ class BackgroundMigrationTests {
 	private final TestCluster cluster = new TestCluster();
 
 	@ParameterizedTest
-	@EnumSource(names = { "PERIODIC", "CLUSTER" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void coldSwapKeepsChangesAfterCheckpoint(Durability durability) {
 		assertThat(countItemsAfterMigration(durability)).isEqualTo(CURRENT_ITEMS);
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "PERIODIC", "CLUSTER" })
+	@EnumSource(names = { "PERIODIC", "CLUSTER", "STORE" })
 	void hotSwapWithHandoverKeepsChangesAfterCheckpoint(Durability durability) {
 		this.cluster.migration = hotSwap(true);
 		assertThat(countItemsAfterMigration(durability)).isEqualTo(CURRENT_ITEMS);
 	}
 
-	@ParameterizedTest
-	@EnumSource(names = { "PERIODIC", "CLUSTER" })
-	void hotSwapWithoutHandoverContinuesFromCheckpoint(Durability durability) {
+	@Test
+	void hotSwapWithoutHandoverContinuesFromCheckpoint() {
 		this.cluster.migration = hotSwap(false);
-		assertThat(countItemsAfterMigration(durability)).isEqualTo(ITEMS_AT_CHECKPOINT);
+		assertThat(countItemsAfterMigration(Durability.PERIODIC)).isEqualTo(ITEMS_AT_CHECKPOINT);
 	}
 
-	@Test
-	void storedProcessContinuesFromCheckpoint() {
-		assertThat(countItemsAfterMigration(Durability.STORE)).isEqualTo(ITEMS_AT_CHECKPOINT);
+	@ParameterizedTest
+	@EnumSource(names = { "CLUSTER", "STORE" })
+	void finalSaveKeepsChangesAfterCheckpointWithoutHandover(Durability durability) {
+		this.cluster.migration = hotSwap(false);
+		assertThat(countItemsAfterMigration(durability)).isEqualTo(CURRENT_ITEMS);
 	}
 
 	private static HotSwap hotSwap(boolean handover) {

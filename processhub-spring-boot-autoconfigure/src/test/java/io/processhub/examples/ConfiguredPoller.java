@@ -20,7 +20,7 @@ import io.processhub.process.ProcessLifecycle;
 @HubProcess(value = "poller", argumentType = ConfiguredPoller.PollerSettings.class, reconfigurable = true)
 class ConfiguredPoller implements ProcessLifecycle {
 
-	private PollerSettings settings;
+	private transient PollerSettings settings;
 
 	@Override
 	public void started(ProcessContext context) {

@@ -89,7 +89,7 @@ final class FeedNode {
 
 		private final Sinks.Many<Long> numbers = Sinks.many().multicast().directBestEffort();
 
-		private long emittedUntil;
+		private transient long emittedUntil;
 
 		@ProcessState
 		private long count;

@@ -251,7 +251,7 @@ class PropagationTests {
 
 		private final ProcessContext context;
 
-		private volatile CompletableFuture<Void> gate = new CompletableFuture<>();
+		private transient volatile CompletableFuture<Void> gate = new CompletableFuture<>();
 
 		DeskProcess(ProcessHubOperations hub, ProcessContext context) {
 			this.hub = hub;

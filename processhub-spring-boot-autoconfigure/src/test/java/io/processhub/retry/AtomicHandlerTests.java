@@ -8,6 +8,7 @@ package io.processhub.retry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,8 +27,8 @@ import org.springframework.util.Assert;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.SendOptions;
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
-import io.processhub.context.HubConfigurationException;
 import io.processhub.context.HubProcessScanner;
 import io.processhub.process.HubRunnable;
 import io.processhub.process.ProcessContext;
@@ -39,7 +40,6 @@ import io.processhub.test.ProcessHubTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@code @HubProcess(atomic = true)}.
@@ -229,12 +229,12 @@ class AtomicHandlerTests {
 	}
 
 	@Test
-	void backgroundProcessIsRefusedAtStartup() {
+	void attributeHasNoEffectOnABackgroundProcess() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 		new AnnotatedBeanDefinitionReader(beans).register(Loop.class);
-		assertThatExceptionOfType(HubConfigurationException.class)
-			.isThrownBy(() -> HubProcessScanner.scan(beans, Set.of("hub"), "hub", Duration::parse))
-			.withMessageContaining("cannot be atomic");
+		assertThat(HubProcessScanner.scan(beans, Map.of("hub", Durability.STORE), "hub").get("hub").types().values())
+			.singleElement()
+			.satisfies((type) -> assertThat(type.states().atomic()).isFalse());
 	}
 
 	private Object changeAllAndFail(ProcessContext context) throws IOException {

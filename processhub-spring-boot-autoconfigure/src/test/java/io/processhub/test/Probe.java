@@ -42,7 +42,7 @@ class Probe {
 
 	private final AtomicInteger handled = new AtomicInteger();
 
-	private @Nullable Thread thread;
+	private transient @Nullable Thread thread;
 
 	/**
 	 * Close what earlier tests have opened.

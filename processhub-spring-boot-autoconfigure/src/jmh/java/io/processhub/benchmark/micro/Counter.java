@@ -5,13 +5,14 @@
 
 package io.processhub.benchmark.micro;
 
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 
 /**
  * The process that is called.
  */
-@HubProcess(Counter.TYPE)
+@HubProcess(value = Counter.TYPE, durable = Durability.NONE, atomic = false)
 class Counter implements Adder {
 
 	static final String TYPE = "counter";

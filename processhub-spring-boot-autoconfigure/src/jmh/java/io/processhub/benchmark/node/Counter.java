@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 
 import io.processhub.StopReason;
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.benchmark.trace.Trace;
@@ -20,7 +21,7 @@ import io.processhub.process.ProcessLifecycle;
 /**
  * The process that is measured.
  */
-@HubProcess(Counter.TYPE)
+@HubProcess(value = Counter.TYPE, durable = Durability.PERIODIC, atomic = false)
 @ConditionalOnBooleanProperty(name = "benchmark.counter", matchIfMissing = true)
 class Counter implements ProcessLifecycle, HandoverAware<Long> {
 

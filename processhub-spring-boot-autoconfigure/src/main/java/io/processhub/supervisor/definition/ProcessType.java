@@ -27,7 +27,6 @@ import io.processhub.state.StateAccess;
 import io.processhub.state.StateSerializer;
 import io.processhub.supervisor.handler.DeclaredValue;
 import io.processhub.supervisor.handler.MessageHandlers;
-import io.processhub.value.PeerVersions;
 
 /**
  * A process type that is registered on this node: how its instances are created, and the
@@ -124,16 +123,6 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 	public ProcessType withJsonSerializer(JsonStateSerializer json) {
 		return withPersistence(new PersistenceSettings(durability(), this.states.version(), json, this.states.access(),
 				this.states.projection(), this.states.atomic(), this.states.journal()));
-	}
-
-	/**
-	 * Return a copy for one hub, whose state is written in a format that all nodes of the
-	 * hub can read.
-	 * @param peers reports whether the hub has nodes of an older version
-	 */
-	public ProcessType forHub(PeerVersions peers) {
-		JsonStateSerializer json = this.states.json();
-		return (json != null) ? withJsonSerializer(json.forHub(peers)) : this;
 	}
 
 	public ProcessType withPersistence(PersistenceSettings states) {

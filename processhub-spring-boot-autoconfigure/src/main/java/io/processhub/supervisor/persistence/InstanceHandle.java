@@ -101,6 +101,11 @@ public interface InstanceHandle {
 	boolean isRunnable();
 
 	/**
+	 * Return whether the class of the process has state.
+	 */
+	boolean isStateful();
+
+	/**
 	 * Return the application's object without its proxies.
 	 */
 	Object unwrappedTarget();

@@ -345,6 +345,13 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	public abstract void onRemindersChanged();
 
 	/**
+	 * Record that the loop of a background process has returned without a crash, leaving
+	 * the final state of its instance.
+	 */
+	public void onLoopCompleted() {
+	}
+
+	/**
 	 * Record that the handler of a reminder has failed.
 	 * @param next the reminder that is now set under this name, such as its retry, or
 	 * {@code null} if there is none

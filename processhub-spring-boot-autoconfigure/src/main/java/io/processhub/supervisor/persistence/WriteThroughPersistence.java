@@ -161,10 +161,11 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	@Override
-	public boolean afterMessage(MessageOutput output, boolean readOnly) {
+	public boolean afterMessage(MessageOutput output, boolean declaredReadOnly) {
 		if (!isAvailable()) {
 			return false;
 		}
+		boolean readOnly = declaredReadOnly || hasNothingToSave();
 		if (this.committed && hasCrashed()) {
 			// The output of this handler may bypass the gate, and must not overtake the
 			// output of earlier messages, whose changes the commit has persisted too
@@ -209,6 +210,18 @@ final class WriteThroughPersistence extends DurablePersistence {
 				this.gate.hold(output, readOnly);
 			}
 			return holding;
+		}
+	}
+
+	/**
+	 * Return whether a process without state has changed neither its reminders nor its
+	 * durable messages. Its reply then depends on nothing that could be lost or stale.
+	 */
+	private boolean hasNothingToSave() {
+		synchronized (this.cell) {
+			InstanceHandle instance = this.cell.instance();
+			return instance != null && !instance.isStateful() && !this.committed && !this.gate.isFlushRequested()
+					&& pendingMessages().isEmpty();
 		}
 	}
 
@@ -578,6 +591,11 @@ final class WriteThroughPersistence extends DurablePersistence {
 	}
 
 	// Callbacks for an instance that crashes, stops or moves
+
+	@Override
+	public void onLoopCompleted() {
+		this.gate.requestFlush();
+	}
 
 	@Override
 	public void onCrash(InstanceHandle instance) {

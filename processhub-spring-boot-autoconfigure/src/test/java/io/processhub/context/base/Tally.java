@@ -12,7 +12,7 @@ import io.processhub.annotation.OnMessage;
  */
 public abstract class Tally {
 
-	protected int count;
+	protected transient int count;
 
 	@OnMessage
 	int add(Integer amount) {

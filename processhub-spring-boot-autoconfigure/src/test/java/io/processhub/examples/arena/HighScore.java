@@ -20,9 +20,9 @@ class HighScore implements RoleAware {
 
 	private final ApplicationEventPublisher events;
 
-	private boolean active;
+	private transient boolean active;
 
-	private int best;
+	private transient int best;
 
 	HighScore(ApplicationEventPublisher events) {
 		this.events = events;

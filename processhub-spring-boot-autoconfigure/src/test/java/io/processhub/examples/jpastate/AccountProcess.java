@@ -19,9 +19,9 @@ class AccountProcess implements ProcessLifecycle {
 
 	private final JdbcClient jdbc;
 
-	private long epoch;
+	private transient long epoch;
 
-	private long balance;
+	private transient long balance;
 
 	AccountProcess(JdbcClient jdbc) {
 		this.jdbc = jdbc;

@@ -7,10 +7,12 @@ package io.processhub.examples.live;
 
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
+import io.processhub.annotation.ProcessState;
 
 @HubProcess("auction")
 class Auction {
 
+	@ProcessState
 	private int price;
 
 	@OnMessage

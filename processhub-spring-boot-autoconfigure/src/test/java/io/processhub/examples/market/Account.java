@@ -19,11 +19,11 @@ class Account implements ProcessLifecycle {
 
 	private final Accounts accounts;
 
-	private String id = "";
+	private transient String id = "";
 
-	private long epoch;
+	private transient long epoch;
 
-	private long balance;
+	private transient long balance;
 
 	Account(Accounts accounts) {
 		this.accounts = accounts;

@@ -20,9 +20,9 @@ class Feed implements ProcessLifecycle {
 
 	private final FeedClient client;
 
-	private String prices = "";
+	private transient String prices = "";
 
-	private int seconds = 10;
+	private transient int seconds = 10;
 
 	Feed(FeedClient client) {
 		this.client = client;

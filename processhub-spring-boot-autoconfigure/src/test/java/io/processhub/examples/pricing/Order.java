@@ -7,6 +7,7 @@ package io.processhub.examples.pricing;
 
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
+import io.processhub.annotation.ProcessState;
 
 /**
  * An order, of which there must never be two.
@@ -14,6 +15,7 @@ import io.processhub.annotation.OnMessage;
 @HubProcess("order")
 class Order {
 
+	@ProcessState
 	private int sum;
 
 	@OnMessage

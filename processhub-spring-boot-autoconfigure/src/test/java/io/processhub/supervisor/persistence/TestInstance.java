@@ -109,6 +109,11 @@ final class TestInstance implements InstanceHandle {
 	}
 
 	@Override
+	public boolean isStateful() {
+		return true;
+	}
+
+	@Override
 	public boolean isRunnable() {
 		return this.runnable;
 	}

@@ -232,7 +232,7 @@ class CoroutineTests @Autowired constructor(
 			context.beanFactory.registerSingleton("transactionManager", manager)
 			context.register(process)
 			context.refresh()
-			HubProcessScanner.scan(context.beanFactory, setOf("default"), "default", Duration::parse)
+			HubProcessScanner.scan(context.beanFactory, mapOf("default" to Durability.CLUSTER), "default")
 		}
 	}
 

@@ -8,6 +8,7 @@ package io.processhub.benchmark.soak.node;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.process.HandoverAware;
@@ -18,7 +19,7 @@ import io.processhub.process.ProcessLifecycle;
  * A process that enters all that it handles into the ledger of its node, before it
  * answers.
  */
-@HubProcess(SoakProcess.TYPE)
+@HubProcess(value = SoakProcess.TYPE, durable = Durability.PERIODIC, atomic = false)
 class SoakProcess implements ProcessLifecycle, HandoverAware<Long> {
 
 	static final String TYPE = "soak";
