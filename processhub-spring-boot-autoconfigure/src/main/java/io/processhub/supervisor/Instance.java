@@ -611,6 +611,11 @@ final class Instance implements ProcessContext, InstanceHandle {
 	}
 
 	@Override
+	public Optional<HubNode> previousNode() {
+		return this.cell.previousNode(this.cause);
+	}
+
+	@Override
 	public boolean isStateRestored() {
 		return this.restored;
 	}

@@ -160,6 +160,7 @@ final class RestartHandler {
 	private void restart(@Nullable Throwable crash, boolean causedByMessage) {
 		if (crash != null) {
 			this.cell.type().monitor().crashed();
+			this.context.notifyListener(this.cell.id, (listener) -> listener.crashed(this.cell.id, crash));
 		}
 		if (!shouldRestart(crash)) {
 			if (crash != null) {
