@@ -33,10 +33,12 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.control.DeclaredSets;
 import io.processhub.engine.control.FailedReminders;
 import io.processhub.engine.control.IdlePassivator;
+import io.processhub.engine.control.LocalInstances;
 import io.processhub.engine.control.ManualMoves;
 import io.processhub.engine.control.NodeCommands;
 import io.processhub.engine.control.ProcessPresence;
 import io.processhub.engine.control.ProcessReset;
+import io.processhub.engine.control.ProcessRestarter;
 import io.processhub.engine.control.ReminderActivator;
 import io.processhub.engine.database.StoreAccess;
 import io.processhub.engine.database.StoreReachability;
@@ -321,6 +323,10 @@ final class HubParts {
 
 	final SpecReplacer replacer;
 
+	final LocalInstances localInstances;
+
+	final ProcessRestarter restarter;
+
 	final StoreCatalog catalog;
 
 	final Supplier<Reprojection> reprojections;
@@ -392,6 +398,7 @@ final class HubParts {
 				ports.propagation(), new JournaledTypes(this.context, this.registry, this.supervisor));
 		this.lookup = new ProcessLookup(payloads, types, this.registry, this.nodes, this.replicas, unreachable,
 				settings.supervisor().shutdownTimeout());
+		this.localInstances = new LocalInstances(this.context, this.lookup, this.supervisor);
 		this.history = new History(this.context, this.nodes);
 		this.membershipLog = new MembershipLog(this.context, this.nodes, this::isRedistributing);
 		this.events = new HookEvents(this.context, this.registry, this.nodes, ports.monitor(), this.history,
@@ -533,6 +540,8 @@ final class HubParts {
 		this.idle = new IdlePassivator(this.context, this.registry, this.nodes, this.busy, this.supervisor, this.router,
 				this.stored, this.outageCopies, rollback, removal, readiness, this.sleeping);
 		this.due = new ReminderActivator(this.context, this.nodes, readiness, this.commands, this.sleeping);
+		this.restarter = new ProcessRestarter(this.context, this.lookup, this.synchronizer, this.requests, readiness,
+				this.presence, this.commands, this.replacer, this.localInstances);
 		this.reset = new ProcessReset(this.context, this.synchronizer, readiness, this.commands);
 		this.moves = new ManualMoves(this.context, this.registry, this.synchronizer, this.absence, this.nodes,
 				this.requests, readiness, this.unreadable, pins, this.mover, settings.migrationBaseTimeout());

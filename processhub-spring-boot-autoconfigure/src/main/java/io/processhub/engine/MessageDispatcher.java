@@ -197,6 +197,7 @@ final class MessageDispatcher implements MessageReceiver {
 				.completedStage((writer) -> this.hub.savedStates.handleRequest(frame.body(), writer)));
 			case REPLACE -> reply(member, frame, this.hub.replacer.requested(frame.body())
 				.thenApply((ids) -> (writer) -> writer.writeAll(ids, WireWriter::writeString)));
+			case RESTART -> reply(member, frame, this.hub.restarter.requested(frame.body()));
 			case MOVE -> reply(member, frame, this.hub.moves.requested(frame.body()));
 			case DRAIN -> reply(member, frame, this.hub.nodeCommands.requested(frame.body()));
 			case PIN -> {
