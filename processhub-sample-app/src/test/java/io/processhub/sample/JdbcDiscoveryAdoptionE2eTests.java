@@ -24,6 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("extended")
 class JdbcDiscoveryAdoptionE2eTests {
 
+	private static final String TCP_IP = "--processhub.cluster.discovery=tcp-ip";
+
 	private static final String JDBC = "--processhub.cluster.discovery=jdbc";
 
 	@RegisterExtension
@@ -37,7 +39,8 @@ class JdbcDiscoveryAdoptionE2eTests {
 		try {
 			cluster.startAnew(
 					"--spring.datasource.url=jdbc:h2:tcp://127.0.0.1:%d/mem:adoption".formatted(database.getPort()));
-			cluster.addNode();
+			cluster.addNode(TCP_IP);
+			cluster.addNode(TCP_IP);
 			cluster.ensureNodes(2);
 			RollingRestart.under(
 					"to JDBC discovery", cluster.nodes(), (node) -> replace(node, JDBC,

@@ -96,8 +96,8 @@ final class Cluster implements AutoCloseable {
 			.collect(Collectors.joining(","));
 		String quorum = "--processhub.hubs.default.partition-tolerance.";
 		return List.of(name, "--processhub.cluster.interface=" + Network.address(number),
-				"--processhub.cluster.members=" + members, "--processhub.cluster.ssl.mode=off", quorum + "strategy=static-quorum",
-				quorum + "quorum-size=" + (this.settings.nodes() / 2 + 1), quorum + "startup-confirm=true");
+				"--processhub.cluster.members=" + members, "--processhub.cluster.ssl.mode=off",
+				quorum + "strategy=static-quorum", quorum + "quorum-size=" + (this.settings.nodes() / 2 + 1));
 	}
 
 	List<Node> nodes() {
