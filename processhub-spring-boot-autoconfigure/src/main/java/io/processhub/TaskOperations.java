@@ -22,7 +22,6 @@ public interface TaskOperations {
 	 * and tasks can still be submitted. The pause is stored, and survives restarts.
 	 * @return a future that completes when the pause is in effect on all nodes. If the
 	 * future fails, the pause may still have been stored, and the call can be retried
-	 * @throws IllegalStateException if the hub has nodes of a release that ignores pauses
 	 */
 	CompletableFuture<Void> pause();
 

@@ -109,9 +109,7 @@ public interface ProcessContext {
 	 * cause} or is an additional replica, or if the node is unknown, as after a full
 	 * cluster restart
 	 */
-	default Optional<HubNode> previousNode() {
-		return Optional.empty();
-	}
+	Optional<HubNode> previousNode();
 
 	/**
 	 * Return whether this instance received the state of a previous instance, for example
@@ -322,8 +320,7 @@ public interface ProcessContext {
 	 * @param id the id of the recipient
 	 * @param message the request
 	 * @param options the name and further options
-	 * @throws IllegalStateException if the store or a node of the hub does not support
-	 * cancellation
+	 * @throws IllegalStateException if the store does not support cancellation
 	 */
 	void request(String id, Object message, RequestOptions options);
 

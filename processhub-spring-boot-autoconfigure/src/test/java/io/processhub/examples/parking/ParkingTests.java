@@ -283,7 +283,7 @@ class ParkingTests {
 					"node=second role=ACTIVE epoch=")
 			.doesNotContain("Failed over without state");
 		second.kill();
-		assertThat(output).contains("Failed over without state");
+		assertThat(output).contains("Came from second", "Failed over without state");
 	}
 
 	@Test

@@ -26,6 +26,7 @@ class Probe implements ProcessLifecycle {
 		logger.info("id={} type={} hub={}", context.id(), context.type(), context.hub());
 		logger.info("argument={} tag={} metadata={}", context.argument(), context.tag(), context.metadata());
 		logger.info("node={} role={} epoch={}", context.node().name(), context.role(), context.epoch());
+		context.previousNode().ifPresent((node) -> logger.info("Came from {}", node.name()));
 		if (context.startCause() == ProcessStart.TAKEN_OVER && !context.isStateRestored()) {
 			logger.warn("Failed over without state");
 		}
