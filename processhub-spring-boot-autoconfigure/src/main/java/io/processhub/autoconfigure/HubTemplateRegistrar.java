@@ -14,18 +14,18 @@ import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
 
+import io.processhub.HubProcessSupervisor;
 import io.processhub.core.ProcessHubTemplate;
 
 /**
- * Registers a {@link ProcessHubTemplate} bean for each configured hub, with the hub id as
- * its qualifier. These beans are not default candidates, so an injection point without a
- * qualifier receives the template of the primary hub.
+ * Registers a {@link ProcessHubTemplate} and a {@link HubProcessSupervisor} bean for each
+ * configured hub, with the hub id as their qualifier. These beans are not default
+ * candidates, so an injection point without a qualifier receives the bean of the primary
+ * hub.
  */
 final class HubTemplateRegistrar implements ImportBeanDefinitionRegistrar {
 
 	private static final String HUBS = ProcessHubAutoConfiguration.HUBS;
-
-	private static final String PREFIX = "processHubTemplate.";
 
 	private final Environment environment;
 
@@ -36,22 +36,29 @@ final class HubTemplateRegistrar implements ImportBeanDefinitionRegistrar {
 	@Override
 	public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
 		if (!registry.containsBeanDefinition(HUBS)) {
-			// Register no templates if the auto-configured hubs have backed off because a
+			// Register no beans if the auto-configured hubs have backed off because a
 			// ProcessHubs bean already exists
 			return;
 		}
 		for (String hub : ConfiguredHubs.ids(this.environment)) {
-			RootBeanDefinition definition = new RootBeanDefinition();
-			definition.setTargetType(ProcessHubTemplate.class);
-			definition.setFactoryBeanName(HUBS);
-			definition.setFactoryMethodName("get");
-			definition.getConstructorArgumentValues().addGenericArgumentValue(hub);
-			definition.addQualifier(new AutowireCandidateQualifier(Qualifier.class, hub));
-			definition.setDefaultCandidate(false);
-			definition.setLazyInit(true);
-			definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
-			registry.registerBeanDefinition(PREFIX + hub, definition);
+			registry.registerBeanDefinition("processHubTemplate." + hub,
+					definition(ProcessHubTemplate.class, "get", hub));
+			registry.registerBeanDefinition("hubProcessSupervisor." + hub,
+					definition(HubProcessSupervisor.class, "supervisor", hub));
 		}
+	}
+
+	private static RootBeanDefinition definition(Class<?> type, String factoryMethod, String hub) {
+		RootBeanDefinition definition = new RootBeanDefinition();
+		definition.setTargetType(type);
+		definition.setFactoryBeanName(HUBS);
+		definition.setFactoryMethodName(factoryMethod);
+		definition.getConstructorArgumentValues().addGenericArgumentValue(hub);
+		definition.addQualifier(new AutowireCandidateQualifier(Qualifier.class, hub));
+		definition.setDefaultCandidate(false);
+		definition.setLazyInit(true);
+		definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
+		return definition;
 	}
 
 }

@@ -24,6 +24,7 @@ import io.processhub.EnsureFuture;
 import io.processhub.FailedReminder;
 import io.processhub.HubEvent;
 import io.processhub.HubNode;
+import io.processhub.HubProcessSupervisor;
 import io.processhub.JournalEntry;
 import io.processhub.JournalQuery;
 import io.processhub.MessageInfo;
@@ -66,6 +67,8 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 
 	private final HubEngine engine;
 
+	private final HubProcessSupervisor supervisor;
+
 	/**
 	 * Create a template for an engine, which is an internal type. Applications inject the
 	 * template or get it from {@link ProcessHubs}.
@@ -75,6 +78,15 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	public ProcessHubTemplate(HubEngine engine) {
 		Assert.notNull(engine, "'engine' must not be null");
 		this.engine = engine;
+		this.supervisor = new DefaultHubProcessSupervisor(engine);
+	}
+
+	/**
+	 * Return the supervisor of the hub on this node, which is also available as a bean.
+	 * @return the supervisor
+	 */
+	public HubProcessSupervisor supervisor() {
+		return this.supervisor;
 	}
 
 	@Override
@@ -364,6 +376,12 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	}
 
 	@Override
+	public Collection<ProcessInfo> findByMetadata(String key) {
+		Assert.notNull(key, "'key' must not be null");
+		return this.engine.withMetadata(key);
+	}
+
+	@Override
 	public Collection<ProcessInfo> findByMetadata(String key, String value) {
 		Assert.notNull(key, "'key' must not be null");
 		Assert.notNull(value, "'value' must not be null");
@@ -374,12 +392,6 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 	public boolean contains(String id) {
 		Assert.notNull(id, "'id' must not be null");
 		return this.engine.lookup(id) != null;
-	}
-
-	@Override
-	public Collection<ProcessInfo> findByMetadata(String key) {
-		Assert.notNull(key, "'key' must not be null");
-		return this.engine.withMetadata(key);
 	}
 
 	@Override

@@ -8,6 +8,7 @@ package io.processhub.core;
 import java.util.Set;
 
 import io.processhub.HubNotFoundException;
+import io.processhub.HubProcessSupervisor;
 
 /**
  * Provides access to all hubs of the application, and starts and stops them. Thread-safe.
@@ -36,6 +37,16 @@ public interface ProcessHubs {
 	 * @return the operations of the primary hub
 	 */
 	ProcessHubTemplate primary();
+
+	/**
+	 * Return the supervisor of a hub. It can be obtained before the hub is running.
+	 * @param hubId the hub id
+	 * @return the supervisor of the hub on this node
+	 * @throws HubNotFoundException if there is no such hub
+	 */
+	default HubProcessSupervisor supervisor(String hubId) {
+		return get(hubId).supervisor();
+	}
 
 	/**
 	 * Start a hub that is not running, and wait until it runs.

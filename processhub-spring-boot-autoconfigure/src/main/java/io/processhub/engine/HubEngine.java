@@ -32,6 +32,7 @@ import io.processhub.FailedReminder;
 import io.processhub.HubEvent;
 import io.processhub.HubNode;
 import io.processhub.HubNotRunningException;
+import io.processhub.HubProcessSupervisor;
 import io.processhub.JournalEntry;
 import io.processhub.JournalQuery;
 import io.processhub.MessageInfo;
@@ -52,6 +53,7 @@ import io.processhub.StopResult;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
+import io.processhub.SupervisedInstance;
 import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.WarningSource;
 import io.processhub.engine.lifecycle.StopPreparation;
@@ -72,7 +74,7 @@ import io.processhub.supervisor.handler.MethodInvocation;
 /**
  * The entry point to the engine, representing one hub on this node. This class is
  * thread-safe, and none of its methods block. Methods without Javadoc are documented in
- * {@link ProcessHubOperations}.
+ * {@link ProcessHubOperations} and {@link HubProcessSupervisor}.
  */
 public final class HubEngine {
 
@@ -312,6 +314,10 @@ public final class HubEngine {
 
 	public CompletableFuture<Void> reset(String id) {
 		return delete(Set.of(id), (hub) -> result(hub, hub.reset.reset(id, stopRecorder(hub, "reset"))));
+	}
+
+	public CompletableFuture<Void> restart(String id) {
+		return withQuorum((hub) -> result(hub, hub.restarter.restart(id)));
 	}
 
 	private <T> CompletableFuture<T> delete(Collection<String> ids, Function<HubParts, CompletableFuture<T>> deletion) {
@@ -559,6 +565,26 @@ public final class HubEngine {
 
 	public List<ProcessInfo> localProcesses() {
 		return read((hub) -> hub.lookup.onNode(hub.context.node()), List.of());
+	}
+
+	public Collection<ProcessType> types() {
+		return this.types.values();
+	}
+
+	public List<SupervisedInstance> localInstances() {
+		return read((hub) -> hub.localInstances.all(), List.of());
+	}
+
+	public List<SupervisedInstance> crashedInstances() {
+		return read((hub) -> hub.localInstances.crashed(), List.of());
+	}
+
+	public @Nullable SupervisedInstance localInstance(String id) {
+		return read((hub) -> hub.localInstances.find(id));
+	}
+
+	public int localSize() {
+		return read((hub) -> hub.registry.countOnNode(hub.context.node().id()), 0);
 	}
 
 	public List<ProcessInfo> withTag(String tag) {

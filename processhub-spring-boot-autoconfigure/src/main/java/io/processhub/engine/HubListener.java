@@ -110,6 +110,7 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 				before != null && this.hub.replicated.isReplicated(before.spec().type()));
 		this.hub.events.registryChanged(before, change);
 		this.hub.history.registryChanged(before, change.record());
+		this.hub.localInstances.registryChanged(before, change.record());
 		this.hub.sharedCopies.registryChanged(before, change);
 		this.hub.replicated.registryChanged(change);
 		this.hub.superseded.registryChanged(before, change.record());
@@ -124,6 +125,11 @@ final class HubListener implements SupervisorListener, Registry.Listener, Nodes.
 		if (this.hub.durable != null) {
 			this.hub.durable.reader().instanceStarted(id);
 		}
+	}
+
+	@Override
+	public void crashed(String id, Throwable cause) {
+		this.hub.localInstances.crashed(id, cause);
 	}
 
 	@Override

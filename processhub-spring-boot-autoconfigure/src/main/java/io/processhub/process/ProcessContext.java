@@ -129,9 +129,9 @@ public interface ProcessContext {
 
 	/**
 	 * Save the state now, instead of after the handler has returned or at the next
-	 * periodic backup. This is the only way for a {@link HubRunnable} to save its state.
-	 * The saved state is the result of {@link HandoverAware#handoverState()} during this
-	 * call.
+	 * periodic backup. A {@link HubRunnable} needs this method to save its state while
+	 * its loop is running. The saved state is the result of
+	 * {@link HandoverAware#handoverState()} during this call.
 	 * <p>
 	 * If the state is stored in a database on which the current thread has an active
 	 * transaction, the state is saved when that transaction commits. After a rollback,

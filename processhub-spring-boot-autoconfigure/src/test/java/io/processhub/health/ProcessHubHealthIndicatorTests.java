@@ -5,6 +5,7 @@
 
 package io.processhub.health;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -16,8 +17,12 @@ import org.springframework.boot.health.contributor.Status;
 
 import io.processhub.HubNode;
 import io.processhub.HubNotRunningException;
+import io.processhub.HubProcessSupervisor;
+import io.processhub.ProcessFailure;
 import io.processhub.ProcessHubOperations;
+import io.processhub.ProcessRole;
 import io.processhub.StateProblems;
+import io.processhub.SupervisedInstance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -31,6 +36,8 @@ class ProcessHubHealthIndicatorTests {
 
 	private final ProcessHubOperations hub = mock(ProcessHubOperations.class);
 
+	private final HubProcessSupervisor supervisor = mock(HubProcessSupervisor.class);
+
 	@BeforeEach
 	void prepare() {
 		given(this.hub.isAlive()).willReturn(true);
@@ -38,7 +45,7 @@ class ProcessHubHealthIndicatorTests {
 		given(this.hub.size()).willReturn(5);
 		HubNode local = new HubNode("1", "one");
 		given(this.hub.localNode()).willReturn(local);
-		given(this.hub.size(local)).willReturn(2);
+		given(this.supervisor.size()).willReturn(2);
 		given(this.hub.failed()).willReturn(1);
 		given(this.hub.stateProblems()).willReturn(StateProblems.NONE);
 		given(this.hub.requiredNodes()).willReturn(2);
@@ -69,6 +76,15 @@ class ProcessHubHealthIndicatorTests {
 	}
 
 	@Test
+	void upWithCountsByStatusAfterCrashes() {
+		given(this.supervisor.crashedInstances()).willReturn(List.of(crashed("a", SupervisedInstance.Status.FAILED),
+				crashed("b", SupervisedInstance.Status.RESTARTING), crashed("c", SupervisedInstance.Status.FAILED)));
+		assertThat(health().getStatus()).isEqualTo(Status.UP);
+		assertThat(health().getDetails()).containsEntry("crashed",
+				Map.of(SupervisedInstance.Status.FAILED, 2L, SupervisedInstance.Status.RESTARTING, 1L));
+	}
+
+	@Test
 	void downWithoutQuorum() {
 		given(this.hub.isPartitioned()).willReturn(true);
 		assertThat(health().getStatus()).isEqualTo(Status.DOWN);
@@ -83,8 +99,13 @@ class ProcessHubHealthIndicatorTests {
 		assertThat(health().getDetails()).containsOnly(entry("alive", false));
 	}
 
+	private static SupervisedInstance crashed(String id, SupervisedInstance.Status status) {
+		return new SupervisedInstance(id, "cart", ProcessRole.ACTIVE, status, 1,
+				new ProcessFailure(Instant.EPOCH, IllegalStateException.class.getName(), "broken"));
+	}
+
 	private Health health() {
-		return new ProcessHubHealthIndicator(this.hub).health();
+		return new ProcessHubHealthIndicator(this.hub, this.supervisor, null, List::of).health();
 	}
 
 }

@@ -27,7 +27,9 @@ public interface HubCatalog {
 	/**
 	 * Return the names of the hub's process types that are defined on this node.
 	 */
-	Set<String> types(String hubId);
+	default Set<String> types(String hubId) {
+		return Set.of();
+	}
 
 	/**
 	 * Convert text to the argument of a process, using the same binding as for

@@ -27,6 +27,7 @@ import org.springframework.util.StringUtils;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
+import io.processhub.core.ProcessHubTemplate;
 
 /**
  * Implements the write operations of the endpoint.
@@ -43,6 +44,8 @@ final class HubCommands {
 
 	private static final String RESET = "reset";
 
+	private static final String RESTART = "restart";
+
 	private static final String DRAIN = "drain";
 
 	private static final String UNDRAIN = "undrain";
@@ -55,10 +58,10 @@ final class HubCommands {
 
 	private static final String DROP_REMINDER = "drop-reminder";
 
-	private static final Set<String> WITH_ID = Set.of(MOVE, RESET, REPEAT_MESSAGE, DROP_MESSAGE, REPEAT_REMINDER,
-			DROP_REMINDER, TaskRequestHandler.PAUSE, TaskRequestHandler.RESUME);
+	private static final Set<String> WITH_ID = Set.of(MOVE, RESTART, RESET, REPEAT_MESSAGE, DROP_MESSAGE,
+			REPEAT_REMINDER, DROP_REMINDER, TaskRequestHandler.PAUSE, TaskRequestHandler.RESUME);
 
-	private static final Set<String> ACTIONS = Set.of(REBALANCE, RESET_QUORUM, MOVE, RESET, DRAIN, UNDRAIN,
+	private static final Set<String> ACTIONS = Set.of(REBALANCE, RESET_QUORUM, MOVE, RESTART, RESET, DRAIN, UNDRAIN,
 			REPEAT_MESSAGE, DROP_MESSAGE, RETRY_MESSAGES, REPEAT_REMINDER, DROP_REMINDER, TaskRequestHandler.PAUSE,
 			TaskRequestHandler.RESUME);
 
@@ -80,8 +83,8 @@ final class HubCommands {
 	/**
 	 * Start a process and wait until it is running.
 	 */
-	void start(ProcessHubOperations hub, String id, StartRequest request) {
-		Set<String> types = this.catalog.types(hub.hubId());
+	void start(ProcessHubTemplate hub, String id, StartRequest request) {
+		Set<String> types = hub.supervisor().types();
 		String type = request.type();
 		Assert.isTrue(StringUtils.hasText(type), () -> "Set the 'type' of the process to one of " + types);
 		Object argument = this.catalog.argument(hub.hubId(), type, request.argument());
@@ -147,8 +150,8 @@ final class HubCommands {
 
 	/**
 	 * Run an action on the whole hub, a node, a process or a durable message.
-	 * @param id the id of the process to move or reset, or of the durable message or
-	 * reminder
+	 * @param id the id of the process to move, restart or reset, or of the durable
+	 * message or reminder
 	 * @param node the name or id of a node; for a drain or undrain, {@code null} means
 	 * the node that serves the request
 	 * @param deadline how long a drain lets processes postpone their move before it moves
@@ -156,17 +159,18 @@ final class HubCommands {
 	 * @return a response with status 204 if the action has completed, 202 if it is still
 	 * in progress, or an error status
 	 */
-	WebEndpointResponse<Object> run(ProcessHubOperations hub, String action, @Nullable String id, @Nullable String node,
+	WebEndpointResponse<Object> run(ProcessHubTemplate hub, String action, @Nullable String id, @Nullable String node,
 			@Nullable Duration deadline) {
 		Assert.isTrue(deadline == null || DRAIN.equals(action) || !ACTIONS.contains(action),
 				"Only 'drain' takes a 'deadline'. Leave it out");
 		Assert.isTrue(!ACTIONS.contains(action) || id == null || WITH_ID.contains(action),
-				() -> "Only 'move', 'reset' and the actions on one message, reminder or task take an 'id'. Leave it out");
+				() -> "Only 'move', 'restart', 'reset' and the actions on one message, reminder or task take an 'id'. Leave it out");
 		return switch (action) {
 			case REBALANCE -> await(runOnAllNodes(hub.hubId(), node, hub::rebalance));
 			case RESET_QUORUM -> await(runOnAllNodes(hub.hubId(), node, hub::resetQuorum));
 			case MOVE -> await(move(hub, id, node));
-			case RESET -> await(reset(hub, id, node));
+			case RESTART -> await(hub.supervisor().restart(processId(id, node)));
+			case RESET -> await(hub.reset(processId(id, node)));
 			case TaskRequestHandler.PAUSE, TaskRequestHandler.RESUME ->
 				new TaskRequestHandler(this.store).change(hub, action, id, node);
 			case DRAIN -> drain(hub, node, deadline);
@@ -176,7 +180,7 @@ final class HubCommands {
 			case REPEAT_REMINDER -> this.store.changeReminder(reminderId(id, node), hub::repeatReminder);
 			case DROP_REMINDER -> this.store.changeReminder(reminderId(id, node), hub::dropReminder);
 			default -> EndpointResponses.error(WebEndpointResponse.STATUS_NOT_FOUND,
-					"The actions of a hub are 'rebalance', 'move', 'reset', 'drain', 'undrain', 'reset-quorum', "
+					"The actions of a hub are 'rebalance', 'move', 'restart', 'reset', 'drain', 'undrain', 'reset-quorum', "
 							+ "'pause-task', 'resume-task', 'repeat-dead-letters', 'drop-dead-letters', 'stop-bulk-operation', "
 							+ "'repeat-reminder', 'drop-reminder', 'repeat-message', 'drop-message' and 'retry-messages'. To start a process, send a POST to 'processes/<id>'");
 		};
@@ -211,11 +215,11 @@ final class HubCommands {
 		return id;
 	}
 
-	private static CompletableFuture<Void> reset(ProcessHubOperations hub, @Nullable String id, @Nullable String node) {
+	private static String processId(@Nullable String id, @Nullable String node) {
 		if (id == null || node != null) {
 			throw new IllegalArgumentException("Set the 'id' of the process, and nothing else");
 		}
-		return hub.reset(id);
+		return id;
 	}
 
 	private static long messageId(@Nullable String id, @Nullable String node) {

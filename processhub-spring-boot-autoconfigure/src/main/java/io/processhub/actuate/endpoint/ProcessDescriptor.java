@@ -16,10 +16,11 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.Sanitizer;
 
-import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessInfo;
 import io.processhub.ProcessInstance;
 import io.processhub.RestartPolicy;
+import io.processhub.SupervisedInstance;
+import io.processhub.core.ProcessHubTemplate;
 
 /**
  * Description of a process, including its placement and history. The argument is omitted
@@ -33,20 +34,23 @@ import io.processhub.RestartPolicy;
  * @param metadata the metadata, after the application's sanitizing functions have been
  * applied
  * @param instances the instances, the active one first
+ * @param local the instance on the node that serves the request, or {@code null} if that
+ * node has none
  * @param history the recent moves and restarts of the process, newest first
  * @since 0.1.0
  */
 public record ProcessDescriptor(String id, String type, @Nullable String tag, RestartPolicy restart,
 		Duration shutdownTimeout, Map<String, @Nullable Object> metadata, List<ProcessInstance> instances,
-		List<EventDescriptor> history) implements OperationResponseBody {
+		@Nullable SupervisedInstance local, List<EventDescriptor> history) implements OperationResponseBody {
 
-	static ProcessDescriptor of(ProcessHubOperations hub, ProcessInfo process, Sanitizer sanitizer) {
+	static ProcessDescriptor of(ProcessHubTemplate hub, ProcessInfo process, Sanitizer sanitizer) {
 		Map<String, @Nullable Object> metadata = new LinkedHashMap<>();
 		process.metadata()
 			.forEach(
 					(key, value) -> metadata.put(key, sanitizer.sanitize(new SanitizableData(null, key, value), true)));
 		return new ProcessDescriptor(process.id(), process.type(), process.tag(), process.restart(),
 				process.shutdownTimeout(), metadata, process.instances(),
+				hub.supervisor().instance(process.id()).orElse(null),
 				hub.history(process.id()).stream().map(EventDescriptor::ofProcess).toList());
 	}
 

@@ -30,10 +30,9 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
-import io.processhub.MessageStatus;
-import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessState;
 import io.processhub.StoredQuery;
+import io.processhub.core.ProcessHubTemplate;
 import io.processhub.core.ProcessHubs;
 import io.processhub.diagnostics.BulkRequest;
 import io.processhub.diagnostics.DeadLetterFilter;
@@ -126,14 +125,6 @@ public class ProcessHubEndpointWebExtension {
 		});
 	}
 
-	public WebEndpointResponse<Object> part(String hub, String part, @Nullable String id, @Nullable String prefix,
-			@Nullable String tag, @Nullable String type, @Nullable String node, @Nullable ProcessState state,
-			@Nullable Integer page, @Nullable Integer size, @Nullable MessageStatus status, @Nullable String process,
-			@Nullable Boolean asleep, @Nullable String cursor) {
-		return part(hub, part, id, prefix, tag, type, node, state, page, size, (status != null) ? status.name() : null,
-				process, asleep, cursor, null, null, null, null, null);
-	}
-
 	@ReadOperation
 	public WebEndpointResponse<Object> process(@Selector(match = Match.ALL_REMAINING) String[] path,
 			@Nullable String id) {
@@ -150,7 +141,8 @@ public class ProcessHubEndpointWebExtension {
 
 	@WriteOperation
 	public WebEndpointResponse<Object> run(@Selector String hub, @Selector String action) {
-		return runWith(hub, action, null, null, null, null, null, null);
+		return runWith(hub, action, null, null, null, null, null, null, null, null, null, null, null, null,
+				SecurityContext.NONE);
 	}
 
 	// Handle the action requests that have a JSON body. Actuator routes only such
@@ -173,13 +165,6 @@ public class ProcessHubEndpointWebExtension {
 		});
 	}
 
-	public WebEndpointResponse<Object> runWith(String hub, String action, @Nullable String id, @Nullable String node,
-			@Nullable Duration deadline, @Nullable String status, @Nullable String message,
-			@Nullable String exception) {
-		return runWith(hub, action, id, node, deadline, status, message, exception, null, null, null, null, null, null,
-				SecurityContext.NONE);
-	}
-
 	@WriteOperation
 	public WebEndpointResponse<Object> start(@Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String id,
 			@Nullable String type, @Nullable String argument, @Nullable String tag, @Nullable List<String> metadata,
@@ -192,12 +177,6 @@ public class ProcessHubEndpointWebExtension {
 			return hub.contains(processId) ? new WebEndpointResponse<>(process(hub, processId), CREATED)
 					: new WebEndpointResponse<>(CREATED);
 		});
-	}
-
-	public WebEndpointResponse<Object> start(String[] path, @Nullable String id, @Nullable String type,
-			@Nullable String argument, @Nullable String tag, @Nullable List<String> metadata,
-			@Nullable List<String> nodes, @Nullable List<String> labels) {
-		return start(path, id, type, argument, tag, metadata, nodes, labels, SecurityContext.NONE);
 	}
 
 	@DeleteOperation
@@ -214,15 +193,11 @@ public class ProcessHubEndpointWebExtension {
 		});
 	}
 
-	public WebEndpointResponse<Object> stop(String[] path, @Nullable String id) {
-		return stop(path, id, SecurityContext.NONE);
-	}
-
 	private static String operator(SecurityContext security) {
 		return OperatorAction.operator("endpoint", security.getPrincipal());
 	}
 
-	private ProcessDescriptor process(ProcessHubOperations hub, String id) {
+	private ProcessDescriptor process(ProcessHubTemplate hub, String id) {
 		return hub.lookup(id)
 			.map((process) -> ProcessDescriptor.of(hub, process, this.sanitizer))
 			.orElseThrow(() -> this.inspection.notActive(hub.hubId(), id));
@@ -286,7 +261,7 @@ public class ProcessHubEndpointWebExtension {
 	@FunctionalInterface
 	private interface HubRequest {
 
-		WebEndpointResponse<Object> execute(ProcessHubOperations hub);
+		WebEndpointResponse<Object> execute(ProcessHubTemplate hub);
 
 	}
 
@@ -296,7 +271,7 @@ public class ProcessHubEndpointWebExtension {
 	@FunctionalInterface
 	private interface ProcessRequest {
 
-		WebEndpointResponse<Object> execute(ProcessHubOperations hub, String id);
+		WebEndpointResponse<Object> execute(ProcessHubTemplate hub, String id);
 
 	}
 

@@ -21,9 +21,9 @@ import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.context.annotation.Bean;
 
 import io.processhub.HubNotRunningException;
-import io.processhub.ProcessHubOperations;
 import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.cluster.tls.NodeTls;
+import io.processhub.core.ProcessHubTemplate;
 import io.processhub.core.ProcessHubs;
 import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.health.ProcessHubHealthIndicator;
@@ -45,8 +45,8 @@ public final class ProcessHubHealthContributorAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = { "processHubHealthIndicator", "processHubHealthContributor" })
 	HealthContributor processHubHealthContributor(ProcessHubs hubs, ObjectProvider<NodeTls> tls) {
-		return contributor(hubs,
-				(hub) -> new ProcessHubHealthIndicator(hub, tls.getIfAvailable(), () -> warnings(hubs, hub.hubId())));
+		return contributor(hubs, (hub) -> new ProcessHubHealthIndicator(hub, hub.supervisor(), tls.getIfAvailable(),
+				() -> warnings(hubs, hub.hubId())));
 	}
 
 	private static List<String> warnings(ProcessHubs hubs, String hubId) {
@@ -72,7 +72,7 @@ public final class ProcessHubHealthContributorAutoConfiguration {
 	}
 
 	private static HealthContributor contributor(ProcessHubs hubs,
-			Function<ProcessHubOperations, HealthContributor> indicator) {
+			Function<ProcessHubTemplate, HealthContributor> indicator) {
 		Map<String, HealthContributor> contributors = new LinkedHashMap<>();
 		hubs.ids().forEach((id) -> contributors.put(id, indicator.apply(hubs.get(id))));
 		return CompositeHealthContributor.fromMap(contributors);

@@ -52,7 +52,7 @@ public final class OperatorEntries {
 			return CompletableFuture.completedStage(Entries.NONE);
 		}
 		return switch (action.name()) {
-			case "start", "stop", "move", "reset" -> forProcess(id, action.name(), action);
+			case "start", "stop", "move", "restart", "reset" -> forProcess(id, action.name(), action);
 			case "repeat-reminder", "drop-reminder" -> {
 				ReminderId reminder = ReminderId.parse(id);
 				yield forProcess(reminder.processId(), action.name() + " " + reminder.name(), action);

@@ -1,0 +1,27 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.examples.supervision;
+
+import org.springframework.util.Assert;
+
+import io.processhub.annotation.HubProcess;
+import io.processhub.annotation.OnMessage;
+import io.processhub.annotation.ProcessState;
+
+@HubProcess("meter")
+class MeterProcess {
+
+	@ProcessState
+	private long total;
+
+	@OnMessage
+	long add(Long reading) {
+		Assert.isTrue(reading >= 0, "A reading must not be negative");
+		this.total += reading;
+		return this.total;
+	}
+
+}
