@@ -464,7 +464,6 @@
 										<sourceFileInclude>io/processhub/store/Stored*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/Take*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/time/HubScheduler.java</sourceFileInclude>
-										<sourceFileInclude>io/processhub/value/PeerVersions.java</sourceFileInclude>
 									</sourceFileIncludes>
 									<!-- Resolves the internal types that the included sources import -->
 									<additionalOptions>

@@ -9,8 +9,6 @@ import java.lang.reflect.Type;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.value.PeerVersions;
-
 /**
  * Converts values to and from JSON for the store. Implementations must be thread-safe.
  *
@@ -54,16 +52,6 @@ public interface StoreCodec {
 	 */
 	default boolean isExact() {
 		return false;
-	}
-
-	/**
-	 * Return the codec for one hub. While the hub has older nodes, that codec writes only
-	 * formats that those nodes can read.
-	 * @param peers reports whether the hub has older nodes
-	 * @return the codec, which may be this one
-	 */
-	default StoreCodec forHub(PeerVersions peers) {
-		return this;
 	}
 
 }

@@ -5,8 +5,6 @@
 
 package io.processhub.supervisor;
 
-import org.jspecify.annotations.Nullable;
-
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.process.ConflictAware;
 import io.processhub.state.EncodedState;
@@ -35,26 +33,12 @@ public record StateOffer(long id, byte[] state) {
 	}
 
 	/**
-	 * An offer that can be retried, because the process recognizes a repetition.
-	 *
-	 * @param id the id of the merge, which is negative
-	 * @param state the serialized state
-	 */
-	public record Idempotent(long id, byte[] state) {
-
-		OtherState decode(ProcessType type, PayloadCodec codec) {
-			return new StateOffer(this.id, this.state).decode(type, codec);
-		}
-
-	}
-
-	/**
 	 * The deserialized form of the message.
 	 *
 	 * @param value the state to merge
-	 * @param id the id of the merge, if the offer is {@link Idempotent}
+	 * @param id the id of the merge
 	 */
-	record OtherState(Object value, @Nullable Long id) {
+	record OtherState(Object value, long id) {
 
 		static final MessageHandler HANDLER = new MessageHandler((instance, message, context) -> {
 			if (!(instance instanceof ConflictAware<?> aware)) {
