@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Lets the schedule of a process follow its code, by ending the repeating reminders that
@@ -42,18 +43,26 @@ public record DeclaredReminders(Reminders before, Reminders after) {
 	private static final String RENEWED = "renewed";
 
 	/**
-	 * Mark the reminders that this start has set.
+	 * Mark the reminders that this start has set. A renamed reminder keeps its due time
+	 * as if it had kept its name, so that no run is lost.
 	 * @param firstStart whether the process is new
 	 * @return the marked reminders by name
 	 */
-	public Map<String, Reminder> marked(boolean firstStart) {
+	public Map<String, Reminder> marked(boolean firstStart, long now) {
 		Map<String, Reminder> marked = new LinkedHashMap<>();
 		this.after.byName().forEach((name, reminder) -> {
 			Reminder previous = this.before.get(name);
 			if (reminder != previous && reminder.isRepeating()) {
 				Map<String, String> context = new TreeMap<>(reminder.context());
 				context.put(MARK, firstStart ? AT_FIRST_START : (previous != null) ? RENEWED : AT_LATER_START);
-				marked.put(name, reminder.withContext(context));
+				Reminder declared = reminder.withContext(context);
+				marked.put(name,
+						(previous != null) ? declared
+								: omitted().map(Map.Entry::getValue)
+									.filter(reminder::hasSameMessage)
+									.findFirst()
+									.map((former) -> declared.mergeWithExisting(former, now))
+									.orElse(declared));
 			}
 		});
 		return marked;
@@ -64,13 +73,18 @@ public record DeclaredReminders(Reminders before, Reminders after) {
 	 * @param hasHandler tests whether the process can handle the message of a reminder
 	 */
 	public List<String> obsolete(Predicate<Reminder> hasHandler) {
+		return omitted().filter((entry) -> isObsolete(entry.getValue(), hasHandler)).map(Map.Entry::getKey).toList();
+	}
+
+	/**
+	 * Return the reminders that an earlier start has set, and this start has left out.
+	 */
+	private Stream<Map.Entry<String, Reminder>> omitted() {
 		return this.after.byName()
 			.entrySet()
 			.stream()
 			.filter((entry) -> entry.getValue() == this.before.get(entry.getKey())
-					&& isObsolete(entry.getValue(), hasHandler))
-			.map(Map.Entry::getKey)
-			.toList();
+					&& entry.getValue().context().containsKey(MARK));
 	}
 
 	private boolean isObsolete(Reminder omitted, Predicate<Reminder> hasHandler) {

@@ -126,7 +126,8 @@ final class ReminderScheduler implements Runnable {
 		if (declared.after().isEmpty()) {
 			return;
 		}
-		Map<String, Reminder> marked = declared.marked(instance.startCause() == ProcessStart.CREATED);
+		Map<String, Reminder> marked = declared.marked(instance.startCause() == ProcessStart.CREATED,
+				cell.context.scheduler.sharedTimeMillis());
 		List<String> obsolete = declared.obsolete((reminder) -> hasHandler(cell, reminder));
 		synchronized (cell) {
 			if (cell.instance() != instance) {

@@ -14,7 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.util.Assert;
 
@@ -131,13 +133,14 @@ class DeclaredRemindersTests {
 		assertThat(deploy(RENAMED)).containsExactly("deadline", "invoices");
 	}
 
-	@Test
-	void renewedReminderKeepsFiringOnTime() {
+	@ParameterizedTest
+	@ValueSource(strings = { "often", "renamed" })
+	void renewedOrRenamedReminderKeepsFiringOnTime(String name) {
 		Consumer<ProcessContext> often = (context) -> context.remind("often", When.every(Duration.ofSeconds(30)),
 				"add");
 		deploy(often);
 		this.cluster.advance(Duration.ofSeconds(20));
-		deploy(often);
+		deploy((context) -> context.remind(name, When.every(Duration.ofSeconds(30)), "add"));
 		this.cluster.advance(Duration.ofSeconds(45));
 		assertThat(call("get")).isEqualTo(2L);
 	}
