@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param type the name of the process type
  * @param tag the tag, or {@code null} if the process has none
  * @param asleep whether the process is passivated
- * @param node the name of the node on which the process last started
+ * @param node the name of the node on which the process last started, or
+ * {@code " unlisted"} if {@code ensure} has stopped the process
  * @param nextReminder when the next reminder is due, or {@code null} if the process has
  * none
  * @param changedAt when the process last saved its state, started or was passivated

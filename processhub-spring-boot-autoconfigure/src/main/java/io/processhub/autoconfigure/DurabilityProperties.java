@@ -28,7 +28,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * batch.
  * @param writers Number of threads that write state to the store, 4 at most.
  * @param keepRemoved How long the store keeps a tombstone for a removed process, so that
- * a node that was isolated cannot bring the process back.
+ * a node that was isolated cannot bring the process back. Also how long it keeps the
+ * state of a process that 'ensure' has stopped.
  * @since 0.1.0
  */
 public record DurabilityProperties(@DefaultValue("1s") Duration checkpointInterval,

@@ -38,7 +38,9 @@ public enum ProcessStart {
 	TAKEN_OVER,
 
 	/**
-	 * The process was passivated, and has been activated by a message or a reminder.
+	 * The process was passivated, and has been activated by a message or a reminder. Also
+	 * used when a process with a tag continues with a state that was kept, such as after
+	 * {@code ensure} has listed it again.
 	 */
 	WOKEN
 

@@ -113,8 +113,7 @@ class OnDemandTests {
 		assertThat(this.cluster.await(member.hub.stop("room-stopped")).stopped()).containsExactly("room-stopped");
 		assertThat(count(member, "room-stopped")).isZero();
 		assertThat(count(member, "room-tagged")).isOne();
-		assertThat(member.hub.lookup("room-tagged").orElseThrow().tag()).as("a call does not read the stored spec")
-			.isNull();
+		assertThat(member.hub.lookup("room-tagged").orElseThrow().tag()).isEqualTo("vip");
 		this.cluster.advance(IDLE.multipliedBy(10));
 		assertThat(this.cluster.directory()).containsKey("room-reminded");
 		assertThat(count(member, "room-reminded")).isOne();

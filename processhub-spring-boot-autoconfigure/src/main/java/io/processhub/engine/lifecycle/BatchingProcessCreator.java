@@ -189,7 +189,8 @@ public final class BatchingProcessCreator implements ProcessCreator {
 			// NOT_FOUND means that the durable message for the process is gone, or that
 			// the process has already been stopped again
 			if (pending != null && error.reason() != ProcessError.Reason.NOT_FOUND) {
-				new StartResult(result.hub(), StartResult.Status.FAILED, Map.of(), List.of(error), false).failure()
+				new StartResult(result.hub(), StartResult.Status.FAILED, Map.of(), List.of(error), false, Set.of())
+					.failure()
 					.ifPresent(pending.done()::completeExceptionally);
 			}
 		}

@@ -163,7 +163,7 @@ public final class ProcessCommands {
 		result.observe(
 				this.observer.operation(HubActivity.START, () -> stored.stream().map(StoredSpec::id).toList(), null));
 		if (stored.isEmpty()) {
-			result.succeed(new StartResult(this.context.hubId(), Status.STARTED, Map.of(), List.of(), false));
+			result.succeed(new StartResult(this.context.hubId(), Status.STARTED, Map.of(), List.of(), false, Set.of()));
 		}
 		else if (this.specs.hasAlterHooks()) {
 			alter(specs, options, retrying, result);
@@ -227,7 +227,7 @@ public final class ProcessCommands {
 			.exceptionally((failure) -> {
 				List<ProcessError> errors = errors(stored.stream().map(StoredSpec::id).toList(), failure);
 				log(options.disableLogging(), "started", 0, errors, from);
-				return new StartResult(this.context.hubId(), Status.FAILED, Map.of(), errors, false);
+				return new StartResult(this.context.hubId(), Status.FAILED, Map.of(), errors, false, Set.of());
 			})
 			.whenComplete((started, failure) -> {
 				if (failure != null) {
@@ -282,8 +282,8 @@ public final class ProcessCommands {
 						.concat(active.stream(), passivated.keySet().stream().map(this::existsPassivated))
 						.toList())
 					.thenCompose((existing) -> existing.isEmpty() ? requestStart(stored, options, retrying, from)
-							: CompletableFuture.completedStage(
-									new StartResult(this.context.hubId(), Status.FAILED, Map.of(), existing, false)));
+							: CompletableFuture.completedStage(new StartResult(this.context.hubId(), Status.FAILED,
+									Map.of(), existing, false, Set.of())));
 			});
 	}
 

@@ -114,14 +114,6 @@ public final class StoredProcesses {
 	public StoredProcesses(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
 			Requests requests, Map<String, ProcessType> types, StoreRequests store, BusyIds busy,
 			Function<Activation, @Nullable StateSave> unsavedState, PassivatedProcesses passivated,
-			StateTranscoder states) {
-		this(context, registry, directory, nodes, requests, types, store, busy, unsavedState, passivated, states,
-				Duration.ofDays(7));
-	}
-
-	public StoredProcesses(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
-			Requests requests, Map<String, ProcessType> types, StoreRequests store, BusyIds busy,
-			Function<Activation, @Nullable StateSave> unsavedState, PassivatedProcesses passivated,
 			StateTranscoder states, Duration keepRemoved) {
 		this.nodes = nodes;
 		this.passivated = passivated;
