@@ -52,8 +52,4 @@ public record HubEnginePorts(Membership membership, Directory directory, Messagi
 		RandomGenerator random, LoadSource load, HubMonitor monitor, HubObservations observations,
 		Propagation propagation, Executor continuations, @Nullable HubEngineStore store, MemoryBudget memory) {
 
-	UserThreads loopThreads() {
-		return this.userThreads;
-	}
-
 }

@@ -12,6 +12,11 @@ package io.processhub.process;
  * Returning ends the process normally, and throwing an exception crashes it. If the
  * process also has message handlers, they run on other threads, concurrently with the
  * loop.
+ * <p>
+ * If the application has an embedded H2 file, which an interrupt would close, the
+ * interrupt waits until the loop has left H2. A loop that writes to that file without
+ * pausing must check {@link Thread#isInterrupted()} rather than
+ * {@link Thread#interrupted()}.
  *
  * @since 0.1.0
  */

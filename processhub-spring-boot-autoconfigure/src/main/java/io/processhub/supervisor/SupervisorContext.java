@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -37,6 +36,7 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.supervisor.persistence.PersistenceContext;
 import io.processhub.time.HubScheduler;
+import io.processhub.work.UserThreads;
 
 /**
  * The collaborators and registries that all cells of one supervisor share.
@@ -57,7 +57,9 @@ final class SupervisorContext {
 
 	final HubScheduler scheduler;
 
-	final ThreadFactory loopThreads;
+	final UserThreads userThreads;
+
+	final UserThreads loopThreads;
 
 	final Function<String, ProcessReference> references;
 
@@ -141,7 +143,7 @@ final class SupervisorContext {
 	private final RandomGenerator random;
 
 	SupervisorContext(String hub, HubNode node, SupervisorSettings settings, PayloadCodec codec, HubScheduler scheduler,
-			Executor workers, ThreadFactory loopThreads, RandomGenerator random,
+			Executor workers, UserThreads userThreads, RandomGenerator random,
 			Function<String, ProcessReference> references, SupervisorListener listener, HubObservations observations,
 			Propagation propagation, MemoryBudget memory) {
 		this.hub = hub;
@@ -152,7 +154,8 @@ final class SupervisorContext {
 		this.codec = codec;
 		this.scheduler = scheduler;
 		this.workers = workers;
-		this.loopThreads = loopThreads;
+		this.userThreads = userThreads;
+		this.loopThreads = userThreads;
 		this.random = random;
 		this.references = references;
 		this.listener = listener;

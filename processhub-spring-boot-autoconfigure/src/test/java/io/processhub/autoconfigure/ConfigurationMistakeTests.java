@@ -411,6 +411,8 @@ class ConfigurationMistakeTests {
 						processhub:
 						  cluster:
 						    interface: 203.0.113.7
+						    ssl.mode: "off"
+						  hubs.default.partition-tolerance.strategy: divergence
 						""", "no network interface with the address '203.0.113.7'", "'processhub.cluster.interface'",
 						"Use an address of this machine"),
 				new Mistake("no hubs for who needs one", """

@@ -17,6 +17,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
 import io.processhub.ProcessHubOperations;
+import io.processhub.process.TaskContext;
 import io.processhub.sample.orders.OutageProcess.IsDown;
 
 /**
@@ -31,30 +32,32 @@ class PaymentProvider {
 
 	static final Duration HANG = Duration.ofSeconds(90);
 
+	private static final Duration CANCELLATION_CHECK = Duration.ofMillis(50);
+
 	private final ProcessHubOperations hub;
 
 	PaymentProvider(ProcessHubOperations hub) {
 		this.hub = hub;
 	}
 
-	void charge(String order, Card card, String idempotencyKey, int attempt) throws IOException, InterruptedException {
+	void charge(String order, Card card, TaskContext task) throws IOException, InterruptedException {
 		connect();
-		awaitResponse((card == Card.HANGING) ? HANG : latency());
+		awaitResponse((card == Card.HANGING) ? HANG : latency(), task);
 		if (card == Card.DECLINED) {
 			throw new CardDeclinedException();
 		}
-		if (card == Card.FLAKY && attempt < 3) {
+		if (card == Card.FLAKY && task.attempt() < 3) {
 			throw new IOException("The payment provider has closed the connection");
 		}
-		logger.debug("Charged " + order + " with the idempotency key " + idempotencyKey);
+		logger.debug("Charged " + order + " with the idempotency key " + task.idempotencyKey());
 	}
 
 	/**
 	 * Refund whatever has been charged for an order. Repeating a refund has no effect.
 	 */
-	void refund(String order) throws IOException, InterruptedException {
+	void refund(String order, TaskContext task) throws IOException, InterruptedException {
 		connect();
-		awaitResponse(latency());
+		awaitResponse(latency(), task);
 		logger.debug("Refunded " + order);
 	}
 
@@ -65,10 +68,17 @@ class PaymentProvider {
 	}
 
 	/**
-	 * Block like an HTTP client, so that the dashboard has a stack trace to show.
+	 * Block like an HTTP client, so that the dashboard has a stack trace to show. The
+	 * wait checks for a cancellation, because the hub does not interrupt tasks on an H2
+	 * file.
 	 */
-	void awaitResponse(Duration delay) throws InterruptedException {
-		Thread.sleep(delay.toMillis());
+	void awaitResponse(Duration delay, TaskContext task) throws InterruptedException {
+		for (Duration left = delay; left.isPositive(); left = left.minus(CANCELLATION_CHECK)) {
+			if (task.isCancelled()) {
+				throw new InterruptedException("The request to the payment provider was cancelled");
+			}
+			Thread.sleep(CANCELLATION_CHECK);
+		}
 	}
 
 	private static Duration latency() {

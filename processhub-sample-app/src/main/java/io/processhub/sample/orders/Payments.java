@@ -31,13 +31,13 @@ class Payments {
 	@HubTask(name = "charge", concurrency = "8")
 	@Redelivery(maxAttempts = 60, initialDelay = "1s", maxDelay = "15s", noRetryFor = CardDeclinedException.class)
 	void charge(Charge charge, TaskContext task) throws IOException, InterruptedException {
-		this.provider.charge(charge.order(), charge.card(), task.idempotencyKey(), task.attempt());
+		this.provider.charge(charge.order(), charge.card(), task);
 	}
 
 	@HubTask(name = "refund", rate = "5/s")
 	@Redelivery(maxAttempts = 5, initialDelay = "1s")
-	void refund(Refund refund) throws IOException, InterruptedException {
-		this.provider.refund(refund.order());
+	void refund(Refund refund, TaskContext task) throws IOException, InterruptedException {
+		this.provider.refund(refund.order(), task);
 	}
 
 	record Charge(String order, Card card) {

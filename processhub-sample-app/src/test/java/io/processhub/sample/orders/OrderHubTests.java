@@ -24,6 +24,7 @@ import org.springframework.context.annotation.Import;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.process.StateProjection;
+import io.processhub.process.TaskContext;
 import io.processhub.sample.orders.OrderProcess.Basket;
 import io.processhub.sample.orders.OrderProcess.Status;
 import io.processhub.sample.orders.OutageProcess.SetDown;
@@ -129,13 +130,13 @@ class OrderHubTests {
 		}
 
 		@Override
-		void refund(String order) throws IOException, InterruptedException {
-			super.refund(order);
+		void refund(String order, TaskContext task) throws IOException, InterruptedException {
+			super.refund(order, task);
 			this.refunds.add(order);
 		}
 
 		@Override
-		void awaitResponse(Duration delay) {
+		void awaitResponse(Duration delay, TaskContext task) {
 			if (delay.equals(HANG)) {
 				this.endOfHang.join();
 			}

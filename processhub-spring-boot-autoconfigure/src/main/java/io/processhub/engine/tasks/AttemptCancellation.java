@@ -37,6 +37,8 @@ final class AttemptCancellation {
 
 	private final TaskType type;
 
+	private final Consumer<Thread> interrupter;
+
 	private final Consumer<Exception> onAbandoned;
 
 	private volatile @Nullable Exception cause;
@@ -58,11 +60,14 @@ final class AttemptCancellation {
 
 	/**
 	 * Create the cancellation of an attempt.
+	 * @param interrupter interrupts a thread of the attempt, unless that would do harm
 	 * @param onAbandoned receives an exception with the stack of the attempt
 	 */
-	AttemptCancellation(HubContext context, TaskType type, Consumer<Exception> onAbandoned) {
+	AttemptCancellation(HubContext context, TaskType type, Consumer<Thread> interrupter,
+			Consumer<Exception> onAbandoned) {
 		this.context = context;
 		this.type = type;
+		this.interrupter = interrupter;
 		this.onAbandoned = onAbandoned;
 	}
 
@@ -114,7 +119,7 @@ final class AttemptCancellation {
 		}
 		this.cause = cause;
 		stopTimer();
-		this.threads.forEach(Thread::interrupt);
+		this.threads.forEach(this.interrupter);
 		this.timer = this.context.later(GRACE_PERIOD, () -> {
 			this.abandoned = true;
 			this.onAbandoned.accept(withStack(new CancellationException(cause.getMessage())));

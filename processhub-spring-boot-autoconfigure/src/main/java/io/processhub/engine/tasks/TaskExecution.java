@@ -78,7 +78,8 @@ final class TaskExecution {
 		this.environment = runner.environment;
 		this.type = runner.type;
 		this.message = message;
-		this.cancellation = new AttemptCancellation(this.environment.context(), this.type, this::abandon);
+		this.cancellation = new AttemptCancellation(this.environment.context(), this.type,
+				this.environment.supervisor()::interrupt, this::abandon);
 		this.transaction = new TaskTransaction(runner, message, connection, this.cancellation, this::prepareReply);
 	}
 
