@@ -75,7 +75,7 @@ class CallingTests {
 
 	@Test
 	void clientTakesATimeoutOrASpec() {
-		Show slow = this.hub.client(Show.class, "show-1", Duration.ofSeconds(30));
+		Show slow = this.hub.client(Show.class, "show-1", Duration.ofMinutes(2));
 		Show premiere = this.hub.client(Show.class, ProcessSpec.of("premiere", "show"));
 		assertThat(slow.isFree(1)).isTrue();
 		assertThat(premiere.book(1).showId()).isEqualTo("premiere");
@@ -97,9 +97,9 @@ class CallingTests {
 	void referenceCombinesOptions() {
 		ProcessReference premiere = this.hub.reference("premiere")
 			.withSpec(ProcessSpec.of("premiere", "show"))
-			.withTimeout(Duration.ofSeconds(30));
+			.withTimeout(Duration.ofMinutes(2));
 		Show show = premiere.oneWay().as(Show.class);
-		show.book(12); // returns a value, so it waits for up to 30 seconds
+		show.book(12); // returns a value, so it waits for up to 2 minutes
 		show.release(12); // void, so it returns at once
 		assertThat(show.isFree(12)).isTrue();
 	}

@@ -167,10 +167,12 @@ class ParkingTests {
 		Optional<ProcessInfo> garage = hub.lookup("garage-north");
 		Collection<ProcessInfo> garages = hub.findByTag("garages");
 		Collection<ProcessInfo> inBerlin = hub.findByMetadata("city", "Berlin");
+		Collection<ProcessInfo> withCity = hub.findByMetadata("city");
 		Collection<ProcessInfo> onThisNode = hub.localProcesses();
 		assertThat(garage).isPresent();
 		assertThat(garages).hasSize(2);
 		assertThat(inBerlin).extracting(ProcessInfo::id).containsExactly("garage-north");
+		assertThat(withCity).extracting(ProcessInfo::id).containsExactly("garage-north");
 		assertThat(onThisNode).extracting(ProcessInfo::id).contains("garage-north", "garage-south");
 	}
 
