@@ -38,21 +38,6 @@ public record StartResult(String hub, Status status, Map<String, Map<HubNode, Pr
 	}
 
 	/**
-	 * Create a result in which {@link #withdrawn()}, the set of processes that were
-	 * stopped again by a rollback, is empty.
-	 * @param hub the id of the hub
-	 * @param status the overall result
-	 * @param started references to the started instances, by process id and node
-	 * @param errors the processes that were not started, with the reasons
-	 * @param rolledBack whether the started processes were stopped again because others
-	 * failed
-	 */
-	public StartResult(String hub, Status status, Map<String, Map<HubNode, ProcessReference>> started,
-			List<ProcessError> errors, boolean rolledBack) {
-		this(hub, status, started, errors, rolledBack, Set.of());
-	}
-
-	/**
 	 * Return this result if it has no errors.
 	 * @return this result
 	 * @throws ProcessHubException as returned by {@link #failure()}
