@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * {@linkplain #as(Class) clients}: <pre class="code">
  * Cart cart = hub.reference("cart-7")
  *     .withSpec(ProcessSpec.of("cart-7", "cart"))
- *     .withTimeout(Duration.ofSeconds(30))
+ *     .withTimeout(Duration.ofMinutes(2))
  *     .as(Cart.class);
  * </pre>
  * <p>
@@ -160,8 +160,8 @@ public interface ProcessReference {
 	/**
 	 * Return a reference whose clients do not wait for {@code void} methods. Such a
 	 * method is sent like a {@linkplain #send(Object) one-way message}, so the caller
-	 * does not see its exceptions. By default, such an exception crashes the process.
-	 * Methods that return a value remain calls.
+	 * does not see its exceptions. By default, such an exception is rolled back, and then
+	 * crashes the process unless it is stored. Methods that return a value remain calls.
 	 * @return the new reference
 	 */
 	ProcessReference oneWay();

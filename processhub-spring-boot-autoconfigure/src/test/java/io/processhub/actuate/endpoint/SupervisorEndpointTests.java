@@ -28,6 +28,7 @@ import org.springframework.web.client.RestClient;
 import io.processhub.HubProcessSupervisor;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.test.AutoConfigureTestProcessHub;
@@ -114,7 +115,7 @@ class SupervisorEndpointTests {
 
 	}
 
-	@HubProcess("fragile")
+	@HubProcess(value = "fragile", durable = Durability.NONE)
 	static class Fragile {
 
 		@OnMessage

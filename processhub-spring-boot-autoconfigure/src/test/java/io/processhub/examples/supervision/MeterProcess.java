@@ -7,11 +7,12 @@ package io.processhub.examples.supervision;
 
 import org.springframework.util.Assert;
 
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess("meter")
+@HubProcess(value = "meter", durable = Durability.CLUSTER)
 class MeterProcess {
 
 	@ProcessState
