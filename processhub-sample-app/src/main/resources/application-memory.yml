@@ -2,6 +2,3 @@
 spring:
   autoconfigure:
     exclude: org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration
-processhub:
-  store:
-    type: none

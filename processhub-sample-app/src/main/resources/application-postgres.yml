@@ -4,7 +4,3 @@ spring:
     url: jdbc:postgresql://localhost:5432/postgres
     username: postgres
     password: ${POSTGRES_PASSWORD:}
-processhub:
-  cluster:
-    # The nodes find and trust each other through the database, which also prevents a split brain.
-    discovery: jdbc

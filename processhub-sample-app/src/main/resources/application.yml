@@ -27,17 +27,13 @@ management:
     health:
       show-details: always
     processhub:
-      # The demo starts and stops processes through the endpoint. Use read-only, or Spring Security, in production.
+      # The demo starts and stops processes through the endpoint. In production, protect it with Spring Security.
       access: unrestricted
   endpoints:
     web:
       exposure:
         include: health,info,metrics,processhub,prometheus
 processhub:
-  store:
-    type: jdbc
-    jdbc:
-      initialize-schema: always
   # Every viewer may read state, pause tasks and drain nodes. In production, restrict access with Spring Security.
   show-states: true
   dashboard:

@@ -15,7 +15,6 @@ import org.springframework.util.Assert;
 
 import io.processhub.ProcessRole;
 import io.processhub.StopReason;
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.process.HandoverAware;
@@ -27,7 +26,7 @@ import io.processhub.process.RoleAware;
  * The twin of a device: takes its readings, counts, and guesses its battery. It is in the
  * database before it answers.
  */
-@HubProcess(value = DeviceTwin.TYPE, durable = Durability.STORE)
+@HubProcess(DeviceTwin.TYPE)
 @Profile("!memory")
 class DeviceTwin implements ProcessLifecycle, RoleAware, HandoverAware<DeviceState> {
 

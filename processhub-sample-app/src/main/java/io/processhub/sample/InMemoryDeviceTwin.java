@@ -13,9 +13,11 @@ import io.processhub.process.ConflictAware;
 
 /**
  * The twin of a device where there is no database. After a split, what both sides have
- * counted is added up.
+ * counted is added up. The twin has no backups, which a merge would count twice. Its
+ * handlers validate a message before they change anything, so they need no rollback, for
+ * which the hub would read the state from the device before each message.
  */
-@HubProcess(value = DeviceTwin.TYPE, durable = Durability.NONE)
+@HubProcess(value = DeviceTwin.TYPE, durable = Durability.NONE, atomic = false)
 @Profile("memory")
 class InMemoryDeviceTwin extends DeviceTwin implements ConflictAware<DeviceState> {
 

@@ -30,7 +30,7 @@ import io.processhub.process.ProcessContext;
 /**
  * Starts the devices of the file of readings and replays the file to them, over and over.
  * There is one replay in the whole cluster; when its node goes, another node takes it up:
- * where it was if the node left in order, from the first line if the node died.
+ * where it was if the node left in order, from the last saved line if the node died.
  */
 @HubProcess(value = ReplayProcess.ID, id = ReplayProcess.ID)
 @ConditionalOnBooleanProperty(name = "sample.replay.enabled", matchIfMissing = true)

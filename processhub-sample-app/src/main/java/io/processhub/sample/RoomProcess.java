@@ -12,7 +12,6 @@ import org.springframework.context.annotation.Profile;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.SendOptions;
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
@@ -22,8 +21,7 @@ import io.processhub.process.ProcessContext;
  * Sleeps when nobody has asked for a while. A reminder wakes it when a guest has waited
  * too long.
  */
-@HubProcess(value = "room", onDemand = "room-*", idle = "${sample.room.idle}", durable = Durability.STORE,
-		stateVersion = 2)
+@HubProcess(value = "room", onDemand = "room-*", idle = "${sample.room.idle}", stateVersion = 2)
 @Profile("!memory")
 class RoomProcess implements Room {
 

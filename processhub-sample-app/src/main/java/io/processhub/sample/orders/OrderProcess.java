@@ -9,7 +9,6 @@ import java.time.Duration;
 
 import org.springframework.context.annotation.Profile;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnFailure;
 import io.processhub.annotation.OnMessage;
@@ -27,8 +26,8 @@ import io.processhub.sample.orders.WarehouseProcess.Reserve;
  * A saga that reserves stock and charges a card, and compensates if the charge fails. The
  * idle time is unusually short, so that you can watch a waiting order being passivated.
  */
-@HubProcess(value = "order", onDemand = "order-*", durable = Durability.STORE, atomic = true, idle = "5s",
-		expireAfter = "1d", journal = "1d", journalContents = true)
+@HubProcess(value = "order", onDemand = "order-*", idle = "5s", expireAfter = "1d", journal = "1d",
+		journalContents = true)
 @Profile("!memory")
 class OrderProcess {
 

@@ -7,7 +7,6 @@ package io.processhub.sample.orders;
 
 import org.springframework.context.annotation.Profile;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
@@ -16,7 +15,7 @@ import io.processhub.annotation.ProcessState;
  * The switch that takes the {@link PaymentProvider} down. The switch is a process, so
  * that all nodes see the same setting, including nodes that join later.
  */
-@HubProcess(value = "outage", onDemand = OutageProcess.ID, durable = Durability.STORE, atomic = true)
+@HubProcess(value = "outage", onDemand = OutageProcess.ID)
 @Profile("!memory")
 class OutageProcess {
 

@@ -7,7 +7,6 @@ package io.processhub.sample.orders;
 
 import org.springframework.context.annotation.Profile;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
@@ -15,7 +14,7 @@ import io.processhub.annotation.ProcessState;
 /**
  * Keeps the stock. Each request changes the stock exactly once.
  */
-@HubProcess(value = "warehouse", onDemand = "warehouse-*", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "warehouse", onDemand = "warehouse-*")
 @Profile("!memory")
 class WarehouseProcess {
 
