@@ -3,10 +3,3 @@ spring:
     url: jdbc:postgresql://localhost:5432/postgres
     username: postgres
     password: ${POSTGRES_PASSWORD}
-processhub:
-  store:
-    type: jdbc
-    jdbc:
-      initialize-schema: always
-  cluster:
-    discovery: jdbc

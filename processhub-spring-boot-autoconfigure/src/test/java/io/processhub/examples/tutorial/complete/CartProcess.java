@@ -13,13 +13,12 @@ import java.util.UUID;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.STORE, atomic = true, idle = "1m")
+@HubProcess(value = "cart", onDemand = "cart-*")
 class CartProcess implements Cart {
 
 	@ProcessState

@@ -7,7 +7,6 @@ package io.processhub.examples.tutorial.complete;
 
 import java.util.List;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnFailure;
 import io.processhub.annotation.OnMessage;
@@ -15,7 +14,7 @@ import io.processhub.annotation.OnReply;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "order", onDemand = "order-*", durable = Durability.STORE, atomic = true, idle = "1m")
+@HubProcess(value = "order", onDemand = "order-*")
 class OrderProcess implements Order {
 
 	@ProcessState

@@ -29,8 +29,7 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("integration")
 @SpringBootTest(properties = { "spring.config.location=classpath:/io/processhub/examples/tutorial/application.yml",
-		"spring.datasource.url=jdbc:h2:mem:tutorial", "POSTGRES_PASSWORD=", "processhub.warm-up=false",
-		"processhub.hubs.default.call-timeout=30s" })
+		"spring.datasource.url=jdbc:h2:mem:tutorial", "POSTGRES_PASSWORD=", "processhub.warm-up=false" })
 @DirtiesContext
 class ShopApplicationTests {
 

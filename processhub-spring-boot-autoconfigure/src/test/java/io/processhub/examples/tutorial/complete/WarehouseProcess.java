@@ -10,13 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.annotation.Redelivery;
 
-@HubProcess(value = "warehouse", id = "warehouse", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "warehouse", id = "warehouse")
 class WarehouseProcess {
 
 	@ProcessState

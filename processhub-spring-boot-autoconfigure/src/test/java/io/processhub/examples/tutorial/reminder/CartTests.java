@@ -27,7 +27,7 @@ class CartTests {
 	void eachProductPostponesTheReminder(@Autowired ProcessHubOperations hub, @Autowired ManualTime time) {
 		Cart cart = hub.client(Cart.class, "cart-ann");
 		cart.add("apple");
-		time.advance(Duration.ofMinutes(2));
+		time.advance(Duration.ofMinutes(20));
 		assertThat(hub.lookup("cart-ann")).isEmpty();
 		time.advance(Duration.ofDays(6));
 		cart.add("pear");
