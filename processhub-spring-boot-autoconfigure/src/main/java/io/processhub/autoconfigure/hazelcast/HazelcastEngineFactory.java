@@ -101,7 +101,7 @@ public final class HazelcastEngineFactory implements HubEngineFactory, AutoClose
 		HubEngine engine = new HubEngine(settings, strategies,
 				new HubEnginePorts(ports.membership(), ports.directory(), ports.messaging(), ports.broadcast(),
 						ports.codec(), this.scheduler, this.executors.workers(settings.hubId()),
-						this.executors.background(), this.executors.loopThreads(), random, this.load,
+						this.executors.background(), this.executors.userThreads(), random, this.load,
 						this.monitors.create(settings.hubId()), this.observations, this.propagation,
 						this.executors.continuations(settings.hubId()), store, this.memory),
 				types);
