@@ -34,6 +34,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
+import io.processhub.HubProcessSupervisor;
 import io.processhub.ProcessHubOperations;
 import io.processhub.autoconfigure.ProcessHubProperties.AcceptProcesses;
 import io.processhub.autoconfigure.bind.EnvironmentVariableHubCheck;
@@ -181,6 +182,14 @@ public final class ProcessHubAutoConfiguration {
 	@ConditionalOnMissingBean(ProcessHubOperations.class)
 	ProcessHubTemplate processHubTemplate(ManagedProcessHubs processHubs) {
 		return processHubs.primary();
+	}
+
+	@Bean
+	@Primary
+	@ConditionalOnBean(ManagedProcessHubs.class)
+	@ConditionalOnMissingBean
+	HubProcessSupervisor hubProcessSupervisor(ManagedProcessHubs processHubs) {
+		return processHubs.primary().supervisor();
 	}
 
 	@Bean
