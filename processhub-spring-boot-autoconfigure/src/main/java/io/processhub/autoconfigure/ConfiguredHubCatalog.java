@@ -7,7 +7,6 @@ package io.processhub.autoconfigure;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,7 @@ public final class ConfiguredHubCatalog implements HubCatalog {
 	public ConfiguredHubCatalog(ProcessHubProperties properties, ConfigurableListableBeanFactory beanFactory) {
 		ConfiguredHubs configured = ConfiguredHubs.of(properties, beanFactory);
 		this.hubs = configured.hubs();
-		this.processes = ProcessTypes.scan(configured, beanFactory);
+		this.processes = ProcessTypes.scan(configured, properties.store(), beanFactory);
 		this.typedBinder = new TypedBinder(beanFactory);
 	}
 
@@ -51,11 +50,6 @@ public final class ConfiguredHubCatalog implements HubCatalog {
 		strategies.put("synchronization", hub.synchronization().strategy());
 		strategies.put("partition-tolerance", hub.partitionTolerance().strategy());
 		return strategies;
-	}
-
-	@Override
-	public Set<String> types(String hubId) {
-		return processes(hubId).types().keySet();
 	}
 
 	@Override

@@ -103,7 +103,7 @@ public final class ProcessHubAutoConfiguration {
 		UnknownPropertyWarnings.warn(environment, ConfigurationPropertyName.of(ProcessHubProperties.PREFIX),
 				ProcessHubProperties.class);
 		ConfiguredHubs configured = ConfiguredHubs.of(properties, beanFactory);
-		Map<String, HubProcesses> found = ProcessTypes.scan(configured, beanFactory);
+		Map<String, HubProcesses> found = ProcessTypes.scan(configured, properties.store(), beanFactory);
 		TypedBinder typedBinder = new TypedBinder(beanFactory);
 		StrategyBeans strategyBeans = new StrategyBeans(beanFactory, environment);
 		StrategyResolver strategies = new StrategyResolver(strategyBeans, new StrategyOptions(environment));

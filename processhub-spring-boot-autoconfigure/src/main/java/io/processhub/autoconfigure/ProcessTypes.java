@@ -50,8 +50,11 @@ final class ProcessTypes {
 	/**
 	 * Find the process types of all hubs.
 	 */
-	static Map<String, HubProcesses> scan(ConfiguredHubs configured, ConfigurableListableBeanFactory beanFactory) {
-		Durability single = hasStore(beanFactory) ? Durability.STORE : Durability.CLUSTER;
+	static Map<String, HubProcesses> scan(ConfiguredHubs configured, StoreProperties store,
+			ConfigurableListableBeanFactory beanFactory) {
+		// The test kit has a store even if the application has declined one
+		boolean stored = store.type() != StoreProperties.Type.NONE && hasStore(beanFactory);
+		Durability single = stored ? Durability.STORE : Durability.CLUSTER;
 		Map<String, Durability> safest = new LinkedHashMap<>();
 		configured.hubs()
 			.forEach((id, hub) -> safest.put(id,

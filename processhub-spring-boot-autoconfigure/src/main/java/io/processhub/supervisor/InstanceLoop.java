@@ -36,7 +36,7 @@ final class InstanceLoop implements Runnable {
 	 */
 	void start() {
 		Cell cell = this.instance.cell();
-		Thread created = cell.context.loopThreads.newThread(GroupedTask.of(cell.type().name(), this));
+		Thread created = cell.context.userThreads.newThread(GroupedTask.of(cell.type().name(), this));
 		Assert.state(created != null, "The thread factory for loops returned null");
 		created.setName("processhub-%s-%s".formatted(this.instance.hub(), cell.id));
 		synchronized (cell) {

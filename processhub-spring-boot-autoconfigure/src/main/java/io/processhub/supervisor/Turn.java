@@ -191,7 +191,7 @@ final class Turn implements GroupedTask {
 	void interrupt() {
 		if (this.thread != null) {
 			this.interrupted = true;
-			this.thread.interrupt();
+			this.cell.context.userThreads.interrupt(this.thread);
 		}
 		if (this.interruption != null) {
 			this.cell.context.execute(this.interruption);

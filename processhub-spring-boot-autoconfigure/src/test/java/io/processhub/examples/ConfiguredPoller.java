@@ -17,7 +17,7 @@ import io.processhub.process.ProcessLifecycle;
 /**
  * A process whose argument is bound from the configuration.
  */
-@HubProcess(value = "poller", argumentType = ConfiguredPoller.PollerSettings.class, reconfigurable = true)
+@HubProcess(value = "poller", argumentType = ConfiguredPoller.PollerSettings.class)
 class ConfiguredPoller implements ProcessLifecycle {
 
 	private transient PollerSettings settings;

@@ -15,7 +15,8 @@ import io.processhub.annotation.ProcessState;
 /**
  * A stored process that knows when it was last changed.
  */
-@HubProcess(value = Addressee.TYPE, onDemand = Addressee.TYPE + "*", durable = Durability.STORE)
+@HubProcess(value = Addressee.TYPE, onDemand = Addressee.TYPE + "*", durable = Durability.STORE, atomic = false,
+		idle = "never")
 @ConditionalOnProperty(name = "processhub.store.type", havingValue = "jdbc")
 public class Addressee {
 

@@ -61,22 +61,22 @@ abstract class DurableCounter implements HandoverAware<DurableCounter.State> {
 
 	}
 
-	@HubProcess(value = "durable-none", durable = Durability.NONE)
+	@HubProcess(value = "durable-none", durable = Durability.NONE, atomic = false)
 	static class None extends DurableCounter {
 
 	}
 
-	@HubProcess(value = "durable-auto", durable = Durability.PERIODIC)
+	@HubProcess(value = "durable-auto", durable = Durability.PERIODIC, atomic = false)
 	static class Auto extends DurableCounter {
 
 	}
 
-	@HubProcess(value = "durable-cluster", durable = Durability.CLUSTER)
+	@HubProcess(value = "durable-cluster", durable = Durability.CLUSTER, atomic = false)
 	static class InCluster extends DurableCounter {
 
 	}
 
-	@HubProcess(value = "durable-store", durable = Durability.STORE)
+	@HubProcess(value = "durable-store", durable = Durability.STORE, atomic = false)
 	@ConditionalOnProperty(name = "processhub.store.type", havingValue = "jdbc")
 	static class InStore extends DurableCounter {
 

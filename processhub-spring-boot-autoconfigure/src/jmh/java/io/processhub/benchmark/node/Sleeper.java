@@ -19,7 +19,7 @@ import io.processhub.process.ProcessContext;
  * Counts, and is in the database alone while nobody calls it. It reminds itself to count
  * when it has nothing to add.
  */
-@HubProcess(value = "sleeper", onDemand = "sleeper*", idle = "60s", durable = Durability.STORE)
+@HubProcess(value = "sleeper", onDemand = "sleeper*", idle = "60s", durable = Durability.STORE, atomic = false)
 @ConditionalOnProperty(name = "processhub.store.type", havingValue = "jdbc")
 class Sleeper implements HandoverAware<Long> {
 

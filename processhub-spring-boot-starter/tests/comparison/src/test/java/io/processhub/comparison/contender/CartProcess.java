@@ -29,19 +29,19 @@ abstract class CartProcess implements CartOperations {
 		return this.cart.changes();
 	}
 
-	@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.STORE, idle = "1h",
+	@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.STORE, idle = "1h", atomic = false,
 			journal = "${comparison.journal}")
 	static class Plain extends CartProcess {
 
 	}
 
-	@HubProcess(value = "atomic", onDemand = "atomic-*", durable = Durability.STORE, idle = "1h", atomic = true)
+	@HubProcess(value = "atomic", onDemand = "atomic-*", durable = Durability.STORE, idle = "1h")
 	static class Atomic extends CartProcess {
 
 	}
 
 	@HubProcess(value = "audited", onDemand = Carts.AUDITED + "*", durable = Durability.STORE, idle = "1h",
-			journal = "${comparison.journal}")
+			atomic = false, journal = "${comparison.journal}")
 	static class Audited extends CartProcess {
 
 		private final JdbcTemplate jdbc;

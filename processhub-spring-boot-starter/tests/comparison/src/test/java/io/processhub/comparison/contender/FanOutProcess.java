@@ -15,7 +15,7 @@ import io.processhub.process.ProcessContext;
 /**
  * A workflow that makes all its requests in one handler, and adds up the replies.
  */
-@HubProcess(value = "fan-out", onDemand = "fan-out-*", durable = Durability.STORE, idle = "1h")
+@HubProcess(value = "fan-out", onDemand = "fan-out-*", durable = Durability.STORE, idle = "1h", atomic = false)
 class FanOutProcess {
 
 	private final Completions completions;

@@ -19,7 +19,7 @@ import io.processhub.process.RequestFailure;
 /**
  * A workflow that requests three tasks, one after another.
  */
-@HubProcess(value = "workflow", onDemand = "workflow-*", durable = Durability.STORE, idle = "1h")
+@HubProcess(value = "workflow", onDemand = "workflow-*", durable = Durability.STORE, idle = "1h", atomic = false)
 class OrderProcess {
 
 	private final Completions completions;
