@@ -16,9 +16,7 @@ import io.processhub.process.ProcessContext;
 import io.processhub.process.RequestFailure;
 import io.processhub.process.RequestOptions;
 
-import static io.processhub.annotation.Durability.STORE;
-
-@HubProcess(value = "purchase", onDemand = "purchase-*", durable = STORE, idle = "5m", atomic = true)
+@HubProcess(value = "purchase", onDemand = "purchase-*")
 class Purchase {
 
 	@ProcessState

@@ -9,12 +9,11 @@ import java.time.Duration;
 
 import reactor.core.publisher.Mono;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "gift-card", onDemand = "card-*", durable = Durability.CLUSTER, atomic = true)
+@HubProcess(value = "gift-card", onDemand = "card-*")
 class GiftCardProcess implements GiftCard {
 
 	@ProcessState

@@ -9,13 +9,12 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "show", onDemand = "show-*", durable = Durability.CLUSTER, atomic = true)
+@HubProcess(value = "show", onDemand = "show-*")
 class ShowProcess implements Show {
 
 	@ProcessState

@@ -7,10 +7,8 @@ package io.processhub.examples.clusterjob;
 
 import java.time.ZoneId;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
-import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
 import io.processhub.process.When;
@@ -18,11 +16,8 @@ import io.processhub.process.When;
 /**
  * Creates invoices every night.
  */
-@HubProcess(value = "invoice-job", id = "invoice-job", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "invoice-job", id = "invoice-job")
 class InvoiceJob implements ProcessLifecycle {
-
-	@ProcessState
-	private long completedRuns;
 
 	private final InvoiceService invoices;
 
@@ -38,7 +33,6 @@ class InvoiceJob implements ProcessLifecycle {
 	@OnMessage
 	void run(Run reminder) {
 		this.invoices.createMissingInvoices();
-		this.completedRuns++;
 	}
 
 	record Run() {

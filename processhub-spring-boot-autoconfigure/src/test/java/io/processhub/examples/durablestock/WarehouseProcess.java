@@ -8,12 +8,11 @@ package io.processhub.examples.durablestock;
 import java.util.HashSet;
 import java.util.Set;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "warehouse", onDemand = "warehouse-*", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "warehouse", onDemand = "warehouse-*")
 class WarehouseProcess implements Warehouse {
 
 	@ProcessState

@@ -8,12 +8,10 @@ package io.processhub.examples.journal;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "claim", onDemand = "claim-*", durable = Durability.STORE, atomic = true, journal = "30d",
-		journalContents = true)
+@HubProcess(value = "claim", onDemand = "claim-*", journal = "30d", journalContents = true)
 class ClaimProcess implements Claim {
 
 	@ProcessState

@@ -9,13 +9,12 @@ import jakarta.persistence.EntityManager;
 
 import org.springframework.transaction.annotation.Transactional;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "concert", onDemand = "concert-*", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "concert", onDemand = "concert-*")
 class ConcertProcess {
 
 	private final EntityManager entities;

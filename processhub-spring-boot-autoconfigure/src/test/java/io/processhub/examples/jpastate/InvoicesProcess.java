@@ -8,13 +8,12 @@ package io.processhub.examples.jpastate;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "invoices", onDemand = "invoices-*", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "invoices", onDemand = "invoices-*")
 class InvoicesProcess {
 
 	private final TransactionTemplate transactions;

@@ -8,12 +8,11 @@ package io.processhub.examples.keptstate;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "cart", onDemand = "cart-*", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "cart", onDemand = "cart-*")
 class CartProcess implements Cart {
 
 	@ProcessState

@@ -7,13 +7,14 @@ package io.processhub.examples.keptstate;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessLifecycle;
 
-@HubProcess(value = "draft", onDemand = "draft-*")
+@HubProcess(value = "draft", onDemand = "draft-*", durable = Durability.PERIODIC, atomic = false)
 class DraftProcess implements ProcessLifecycle {
 
 	@ProcessState

@@ -14,6 +14,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.StateInfo;
+import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTest;
 import io.processhub.test.ProcessHubTester;
 import io.processhub.test.TestHubNode;
@@ -78,6 +79,22 @@ class StateGuideTests {
 		this.hub.call("jobs-1", early).join();
 		moveToNewNode("jobs-1");
 		assertThat(this.hub.call("jobs-1", new Job(Instant.ofEpochSecond(1)), Job.class).join()).isEqualTo(early);
+	}
+
+	@Test
+	void lobbyStaysActiveWhileAnUnusedCartIsPassivated(@Autowired ManualTime time) {
+		this.hub.call("lobby-1", "Anna").join();
+		this.hub.client(Cart.class, "cart-7").add("tea");
+		time.advance(Duration.ofHours(1));
+		assertThat(this.hub.lookup("cart-7")).isEmpty();
+		assertThat(this.hub.call("lobby-1", "Ben", Integer.class).join()).isEqualTo(2);
+	}
+
+	@Test
+	void transientFieldStartsOverAfterAMigration() {
+		this.hub.call("lobby-1", "Anna").join();
+		moveToNewNode("lobby-1");
+		assertThat(this.hub.call("lobby-1", "Ben", Integer.class).join()).isEqualTo(1);
 	}
 
 	private TestHubNode moveToNewNode(String id) {

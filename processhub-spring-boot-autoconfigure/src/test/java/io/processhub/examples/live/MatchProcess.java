@@ -11,12 +11,11 @@ import java.util.List;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "match", onDemand = "match-*", durable = Durability.CLUSTER, atomic = true)
+@HubProcess(value = "match", onDemand = "match-*")
 class MatchProcess implements Match {
 
 	@ProcessState

@@ -7,7 +7,6 @@ package io.processhub.examples.parking;
 
 import java.time.Duration;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
@@ -16,7 +15,7 @@ import io.processhub.process.ProcessContext;
 /**
  * A reservation that expires unless it is confirmed.
  */
-@HubProcess(value = "reservation", onDemand = "reservation-*", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "reservation", onDemand = "reservation-*")
 class Reservation {
 
 	@ProcessState

@@ -6,7 +6,6 @@
 package io.processhub.examples.parking;
 
 import io.processhub.RestartPolicy;
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
@@ -14,8 +13,7 @@ import io.processhub.process.ProcessContext;
 /**
  * A ticket that starts on demand, is passivated, and deletes itself.
  */
-@HubProcess(value = "ticket", onDemand = "ticket-*", idle = "15m", durable = Durability.STORE, atomic = true,
-		restart = RestartPolicy.TRANSIENT)
+@HubProcess(value = "ticket", onDemand = "ticket-*", restart = RestartPolicy.TRANSIENT)
 class TicketProcess implements Ticket {
 
 	@ProcessState

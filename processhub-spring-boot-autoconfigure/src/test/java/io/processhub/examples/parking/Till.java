@@ -7,7 +7,6 @@ package io.processhub.examples.parking;
 
 import java.util.List;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
@@ -15,7 +14,7 @@ import io.processhub.annotation.ProcessState;
 /**
  * Returns to its last saved state after an exception.
  */
-@HubProcess(value = "till", onDemand = "till-*", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "till", onDemand = "till-*")
 class Till {
 
 	@ProcessState

@@ -5,6 +5,7 @@
 
 package io.processhub.examples.parking;
 
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
@@ -12,7 +13,7 @@ import io.processhub.annotation.ProcessState;
 /**
  * A counter whose handler may run on the thread of its caller.
  */
-@HubProcess(value = "turnstile", onDemand = "turnstile-*", callerRuns = true)
+@HubProcess(value = "turnstile", onDemand = "turnstile-*", durable = Durability.PERIODIC, callerRuns = true)
 class Turnstile {
 
 	@ProcessState

@@ -15,12 +15,10 @@ import io.processhub.examples.results.BoxOffice.Ticket;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.RequestFailure;
 
-import static io.processhub.annotation.Durability.STORE;
-
 /**
  * A workflow whose result an HTTP request waits for.
  */
-@HubProcess(value = "booking", onDemand = "booking-*", durable = STORE, atomic = true, idle = "1m", expireAfter = "30d")
+@HubProcess(value = "booking", onDemand = "booking-*", expireAfter = "30d")
 class BookingProcess {
 
 	@ProcessState

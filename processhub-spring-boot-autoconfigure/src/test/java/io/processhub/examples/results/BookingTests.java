@@ -86,7 +86,8 @@ class BookingTests {
 	void deletionOfAPassivatedTourEndsTheWait(@Autowired ManualTime time) {
 		this.hub.start(ProcessSpec.of("tour-2", "tour")).join().orThrow();
 		CompletableFuture<Integer> price = this.hub.reference("tour-2").result(Integer.class, Duration.ofDays(1));
-		time.advance(Duration.ofMinutes(5));
+		time.advance(Duration.ofMinutes(20));
+		assertThat(this.hub.lookup("tour-2")).isEmpty();
 		this.hub.stop("tour-2").join();
 		assertThat(price).failsWithin(ProcessHubTester.PATIENCE)
 			.withThrowableThat()

@@ -21,13 +21,11 @@ import io.processhub.process.ProcessContext;
 import io.processhub.process.RequestFailure;
 import io.processhub.process.RequestOptions;
 
-import static io.processhub.annotation.Durability.STORE;
-
 /**
  * A fan-out to child workflows.
  */
 @SuppressWarnings("NullAway.Init")
-@HubProcess(value = "tour", onDemand = "tour-*", durable = STORE, atomic = true, idle = "1m", expireAfter = "30d")
+@HubProcess(value = "tour", onDemand = "tour-*", expireAfter = "30d")
 class TourProcess {
 
 	@ProcessState

@@ -8,14 +8,13 @@ package io.processhub.examples.stateversions;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.FormerNames;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
 @FormerNames("basket")
-@HubProcess(value = "cart", onDemand = "cart-*", idle = "15m", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "cart", onDemand = "cart-*")
 class CartProcess {
 
 	@ProcessState

@@ -5,14 +5,12 @@
 
 package io.processhub.examples.stateversions;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.FormerNames;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "customer", onDemand = "customer-*", durable = Durability.STORE, atomic = true,
-		droppedFields = "fax")
+@HubProcess(value = "customer", onDemand = "customer-*", droppedFields = "fax")
 class CustomerProcess {
 
 	@ProcessState

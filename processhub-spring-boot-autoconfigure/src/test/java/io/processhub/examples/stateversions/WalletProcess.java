@@ -5,12 +5,11 @@
 
 package io.processhub.examples.stateversions;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "wallet", onDemand = "wallet-*", durable = Durability.STORE, atomic = true, stateVersion = 2)
+@HubProcess(value = "wallet", onDemand = "wallet-*", stateVersion = 2)
 class WalletProcess {
 
 	@ProcessState

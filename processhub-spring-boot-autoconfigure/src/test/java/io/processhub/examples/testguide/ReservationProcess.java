@@ -7,13 +7,12 @@ package io.processhub.examples.testguide;
 
 import java.time.Duration;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 
-@HubProcess(value = "reservation", onDemand = "reservation-*", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "reservation", onDemand = "reservation-*")
 class ReservationProcess implements Reservation {
 
 	@ProcessState

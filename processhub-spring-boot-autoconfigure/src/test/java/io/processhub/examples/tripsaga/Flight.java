@@ -5,13 +5,12 @@
 
 package io.processhub.examples.tripsaga;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 import io.processhub.annotation.Redelivery;
 
-@HubProcess(value = "flight", durable = Durability.STORE, atomic = true)
+@HubProcess("flight")
 class Flight {
 
 	@ProcessState

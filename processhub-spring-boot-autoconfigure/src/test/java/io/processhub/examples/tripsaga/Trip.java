@@ -7,7 +7,6 @@ package io.processhub.examples.tripsaga;
 
 import java.time.Duration;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnFailure;
 import io.processhub.annotation.OnMessage;
@@ -16,8 +15,7 @@ import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.RequestFailure;
 
-@HubProcess(value = "trip", onDemand = "trip-*", durable = Durability.STORE, idle = "5m", expireAfter = "90d",
-		atomic = true)
+@HubProcess(value = "trip", onDemand = "trip-*", expireAfter = "90d")
 class Trip {
 
 	@ProcessState

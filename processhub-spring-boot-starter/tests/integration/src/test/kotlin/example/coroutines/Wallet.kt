@@ -6,7 +6,6 @@
 package example.coroutines
 
 import io.processhub.ProcessHubOperations
-import io.processhub.annotation.Durability
 import io.processhub.annotation.HubProcess
 import io.processhub.annotation.OnMessage
 import io.processhub.annotation.ProcessState
@@ -72,7 +71,7 @@ class Gateway {
 
 }
 
-@HubProcess("wallet", durable = Durability.STORE, atomic = true)
+@HubProcess("wallet")
 class WalletProcess(private val hub: ProcessHubOperations, private val gateway: Gateway) : Wallet {
 
 	@ProcessState

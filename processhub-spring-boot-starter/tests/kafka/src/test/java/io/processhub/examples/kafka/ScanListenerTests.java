@@ -52,8 +52,7 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("slow")
 @Tag("extended")
-@SpringBootTest(properties = { "spring.application.name=tracking", "processhub.store.type=jdbc",
-		"processhub.store.jdbc.initialize-schema=always" })
+@SpringBootTest(properties = "spring.application.name=tracking")
 @EmbeddedKafka(topics = "scans", partitions = 1, brokerProperties = "group.initial.rebalance.delay.ms=0")
 @DirtiesContext
 class ScanListenerTests {

@@ -8,11 +8,10 @@ package io.processhub.examples.kafka;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "shipment", onDemand = "shipment-*", durable = Durability.STORE, atomic = true, idle = "5m")
+@HubProcess(value = "shipment", onDemand = "shipment-*")
 class ShipmentProcess implements Shipment {
 
 	@ProcessState
