@@ -13,7 +13,7 @@ import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.process.ConflictAware;
 
-@HubProcess(value = "petition", onDemand = "petition-*", durable = Durability.CLUSTER, atomic = true)
+@HubProcess(value = "petition", onDemand = "petition-*", durable = Durability.CLUSTER)
 class PetitionProcess implements ConflictAware<Set<String>> {
 
 	private Set<String> signers = new HashSet<>();

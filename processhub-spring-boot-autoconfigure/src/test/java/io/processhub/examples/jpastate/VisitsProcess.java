@@ -5,12 +5,11 @@
 
 package io.processhub.examples.jpastate;
 
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessState;
 
-@HubProcess(value = "visits", onDemand = "visits-*", durable = Durability.STORE, atomic = true)
+@HubProcess(value = "visits", onDemand = "visits-*")
 class VisitsProcess {
 
 	@ProcessState

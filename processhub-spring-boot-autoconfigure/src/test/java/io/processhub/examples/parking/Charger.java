@@ -13,7 +13,7 @@ import io.processhub.process.ProcessContext;
  * Has a typed argument, a tag and a required label.
  */
 @HubProcess(value = "charger", argumentType = Charger.Settings.class, tag = "chargers", labels = "site=north",
-		shutdownTimeout = "5s")
+		shutdownTimeout = "5s", reconfigurable = false)
 class Charger {
 
 	@OnMessage

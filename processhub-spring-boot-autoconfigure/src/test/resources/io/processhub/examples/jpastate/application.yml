@@ -5,9 +5,3 @@ spring:
     url: jdbc:postgresql://localhost:5432/shop
     username: shop
     password: ${DATABASE_PASSWORD}
-
-processhub:
-  store:
-    type: jdbc
-    jdbc:
-      initialize-schema: always
