@@ -13,6 +13,23 @@ import java.util.TreeMap;
  * The processes of one node whose state cannot be handed over to another node. Such a
  * process normally stays on its node, even during a drain or a rebalance. If it has to
  * move anyway, for example because its node shuts down, its current state may be lost.
+ * <p>
+ * A node checks the {@code @ProcessState} fields when it starts its first instance of a
+ * type. After that, the time at which it detects unserializable state depends on the
+ * durability:
+ * <ul>
+ * <li>{@code CLUSTER} and {@code STORE}: at the next save, which then fails without being
+ * reported here. A save of a {@code HandoverAware} process with {@code CLUSTER} does not
+ * check that the state can be read back, but a migration does.</li>
+ * <li>{@code PERIODIC}: at the next backup, although not every backup checks that the
+ * state can be read back. A replicated process or a {@code HubRunnable} has no periodic
+ * backups, and is checked when it migrates, restarts or takes a checkpoint.</li>
+ * <li>{@code NONE}: at a migration or restart. Unless the process is a
+ * {@code HubRunnable}, its {@code @ProcessState} fields are also checked after the 1st,
+ * 2nd, 4th and so on up to the 4096th message of its type that is not read-only.</li>
+ * </ul>
+ * An atomic handler that leaves state that cannot be serialized fails, and is not
+ * reported here.
  *
  * @param unserializable the number of processes whose state this node cannot serialize or
  * read back. Their changes are lost when this node stops

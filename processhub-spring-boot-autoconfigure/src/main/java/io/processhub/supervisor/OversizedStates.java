@@ -23,6 +23,17 @@ import io.processhub.state.Snapshot;
  * Handles states that are too large for the directory. When a node shuts down, such a
  * state is serialized with a higher limit and sent directly to the next owner, where it
  * is staged until the process starts. Thread-safe.
+ * <p>
+ * The handover loses at least the changes since the last backup in these cases:
+ * <ul>
+ * <li>The serialized state exceeds both 32 MB and twice the threshold for the heap that
+ * oversized state may use. The state can reach that size between two measurements.</li>
+ * <li>No other node can run the process, or the instance is abandoned.</li>
+ * <li>The migration strategy is a hot swap without a handover.</li>
+ * <li>The transfer does not finish within the shutdown timeout.</li>
+ * <li>The next owner has no room for the state, or already runs another replica of the
+ * process.</li>
+ * </ul>
  */
 public final class OversizedStates {
 
