@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.MessageSerializationException;
+import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 import io.processhub.supervisor.persistence.Savepoint;
 
@@ -190,7 +192,25 @@ final class AtomicHandler {
 	 */
 	void checkState() {
 		if (!this.readOnly && (!this.cell.persistence().gatesOutput() || !this.writes.isEmpty())) {
-			this.instance.captureState();
+			captureState(this.instance);
+		}
+	}
+
+	/**
+	 * Serialize the state for a savepoint.
+	 * @throws MessageSerializationException if the state cannot be serialized
+	 */
+	static @Nullable EncodedState captureState(Instance instance) {
+		try {
+			return instance.captureState();
+		}
+		catch (RuntimeException ex) {
+			SupervisorContext context = instance.cell().context;
+			MessageSerializationException failure = StateCapture.toException(instance, ex);
+			if (context.listener.verifiesSerialization()) {
+				context.listener.serializationFailed(failure);
+			}
+			throw failure;
 		}
 	}
 

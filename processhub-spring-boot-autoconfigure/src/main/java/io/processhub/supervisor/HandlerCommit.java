@@ -72,7 +72,8 @@ final class HandlerCommit {
 			return (lost || projected != null || journal != null || envelope instanceof DurableDelivery)
 					? new HandlerCommit(instance, envelope, lost, projected, null, null, journal) : null;
 		}
-		Savepoint savepoint = Savepoint.of(cell.persistence(), handler.isReadOnly() ? null : instance.captureState());
+		Savepoint savepoint = Savepoint.of(cell.persistence(),
+				handler.isReadOnly() ? null : AtomicHandler.captureState(instance));
 		if (call != null) {
 			call.begin(savepoint);
 		}

@@ -541,11 +541,10 @@ final class HandlerInvocation {
 			return outcome;
 		}
 		StateCapture copy = (this.readOnly || this.instance.isRunnable()) ? null : StateCapture.of(this.instance, true);
-		if (copy == null || copy.snapshot() != null) {
+		if (copy == null || copy.failure() == null) {
 			return outcome;
 		}
-		MessageSerializationException failure = new MessageSerializationException(this.context.hub, this.cell.id,
-				this.context.describe(this.cell.id, "its state cannot be copied: " + copy.reason()), copy.failure());
+		MessageSerializationException failure = StateCapture.toException(this.instance, copy.failure());
 		this.context.listener.serializationFailed(failure);
 		return this.envelope.isCall() ? Outcome.failed(this.envelope, failure) : outcome;
 	}
@@ -598,7 +597,7 @@ final class HandlerInvocation {
 		if (this.envelope instanceof DurableDelivery delivery) {
 			delivery.rollBack(this.cell);
 		}
-		if (!this.cell.type().isStored() && isFatal()) {
+		if (this.persistence.storeCommits() == null && isFatal()) {
 			recordCauseOfCrash();
 			this.instance.crashAfterSave(error);
 			return;

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.MessageSerializationException;
 import io.processhub.logging.ErrorText;
 import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
@@ -54,6 +55,15 @@ record StateCapture(@Nullable Snapshot snapshot, @Nullable Throwable failure) {
 	String reason() {
 		Assert.state(this.failure != null, "The state has been serialized");
 		return reason(this.failure);
+	}
+
+	/**
+	 * Return the exception with which a message fails if the state cannot be serialized.
+	 */
+	static MessageSerializationException toException(Instance instance, Throwable failure) {
+		SupervisorContext context = instance.cell().context;
+		return new MessageSerializationException(context.hub, instance.id(),
+				context.describe(instance.id(), "its state cannot be copied: " + reason(failure)), failure);
 	}
 
 	/**

@@ -93,6 +93,13 @@ final class HubSchemas {
 		if (json == null) {
 			return;
 		}
+		if (json.argumentType() != Object.class) {
+			children.add(this.values.of(json.argumentType()).named("argument", List.of()));
+		}
+		if (json.stateType() == Object.class) {
+			// A stored type without state
+			return;
+		}
 		SchemaNode state = this.values.of(json.stateType());
 		List<SchemaNode> parts = new ArrayList<>(state.children());
 		parts.add(new SchemaNode("version", List.of(), String.valueOf(type.states().version())));
@@ -106,9 +113,6 @@ final class HubSchemas {
 		SchemaNode described = new SchemaNode("state", List.of(), state.value(), parts);
 		this.serializers.put(described, json);
 		children.add(described);
-		if (json.argumentType() != Object.class) {
-			children.add(this.values.of(json.argumentType()).named("argument", List.of()));
-		}
 	}
 
 	private void addClasses(String kind, Stream<Class<?>> declared, List<SchemaNode> children) {

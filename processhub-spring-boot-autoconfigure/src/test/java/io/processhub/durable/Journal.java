@@ -127,7 +127,7 @@ interface Journal {
 
 	}
 
-	@HubProcess(value = "copied", onDemand = "copied-*")
+	@HubProcess(value = "copied", onDemand = "copied-*", durable = Durability.PERIODIC, atomic = false)
 	class Copied extends Base {
 
 		Copied(Script script, ProcessContext context) {

@@ -59,47 +59,48 @@ final class Ledgers {
 
 	}
 
-	@HubProcess(value = "none", durable = Durability.NONE)
+	@HubProcess(value = "none", durable = Durability.NONE, atomic = false)
 	static class None extends Ledger {
 
 	}
 
-	@HubProcess(value = "auto", durable = Durability.PERIODIC)
+	@HubProcess(value = "auto", durable = Durability.PERIODIC, atomic = false)
 	static class Auto extends Ledger {
 
 	}
 
-	@HubProcess(value = "cluster", durable = Durability.CLUSTER)
+	@HubProcess(value = "cluster", durable = Durability.CLUSTER, atomic = false)
 	static class Cluster extends Ledger {
 
 	}
 
-	@HubProcess(value = "store", durable = Durability.STORE)
+	@HubProcess(value = "store", durable = Durability.STORE, atomic = false)
 	static class Store extends Ledger {
 
 	}
 
-	@HubProcess(value = SLEEPS, durable = Durability.STORE, onDemand = SLEEPS + "-*", idle = "1s")
+	@HubProcess(value = SLEEPS, durable = Durability.STORE, onDemand = SLEEPS + "-*", idle = "1s", atomic = false)
 	static class Sleeper extends Ledger {
 
 	}
 
-	@HubProcess(value = "none" + RESTARTS, durable = Durability.NONE, onError = ErrorPolicy.RESTART)
+	@HubProcess(value = "none" + RESTARTS, durable = Durability.NONE, onError = ErrorPolicy.RESTART, atomic = false)
 	static class NoneRestarts extends Ledger {
 
 	}
 
-	@HubProcess(value = "auto" + RESTARTS, durable = Durability.PERIODIC, onError = ErrorPolicy.RESTART)
+	@HubProcess(value = "auto" + RESTARTS, durable = Durability.PERIODIC, onError = ErrorPolicy.RESTART, atomic = false)
 	static class AutoRestarts extends Ledger {
 
 	}
 
-	@HubProcess(value = "cluster" + RESTARTS, durable = Durability.CLUSTER, onError = ErrorPolicy.RESTART)
+	@HubProcess(value = "cluster" + RESTARTS, durable = Durability.CLUSTER, onError = ErrorPolicy.RESTART,
+			atomic = false)
 	static class ClusterRestarts extends Ledger {
 
 	}
 
-	@HubProcess(value = "store" + RESTARTS, durable = Durability.STORE, onError = ErrorPolicy.RESTART)
+	@HubProcess(value = "store" + RESTARTS, durable = Durability.STORE, onError = ErrorPolicy.RESTART, atomic = false)
 	static class StoreRestarts extends Ledger {
 
 	}

@@ -18,6 +18,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 import io.processhub.RestartPolicy;
 import io.processhub.annotation.Durability;
+import io.processhub.annotation.ErrorPolicy;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.OnReply;
@@ -88,7 +89,8 @@ abstract class NotebookProcess implements Notebook {
 
 	}
 
-	@HubProcess(value = "plain", onDemand = "plain*", idle = "1m", durable = Durability.STORE, maxConcurrency = "1")
+	@HubProcess(value = "plain", onDemand = "plain*", idle = "1m", durable = Durability.STORE, maxConcurrency = "1",
+			atomic = false)
 	static class Plain extends WithFields {
 
 	}
@@ -108,12 +110,13 @@ abstract class NotebookProcess implements Notebook {
 
 	}
 
-	@HubProcess(value = "copied", onDemand = "copied*", atomic = true)
+	@HubProcess(value = "copied", onDemand = "copied*", atomic = true, durable = Durability.PERIODIC)
 	static class Copied extends WithFields {
 
 	}
 
-	@HubProcess(value = "handover", onDemand = "handover*", restart = RestartPolicy.TEMPORARY, atomic = true)
+	@HubProcess(value = "handover", onDemand = "handover*", restart = RestartPolicy.TEMPORARY, atomic = true,
+			durable = Durability.PERIODIC, onError = ErrorPolicy.CONTINUE)
 	static class WithHandover extends NotebookProcess implements HandoverAware<List<String>> {
 
 		private final List<String> entries = new ArrayList<>();

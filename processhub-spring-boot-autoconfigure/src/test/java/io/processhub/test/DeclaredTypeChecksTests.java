@@ -120,7 +120,7 @@ class DeclaredTypeChecksTests {
 
 	}
 
-	@HubProcess(value = "moved", argumentType = Settings.class)
+	@HubProcess(value = "moved", argumentType = Settings.class, durable = Durability.PERIODIC)
 	static class MovedProcess extends Handover<Worker> {
 
 	}
@@ -130,7 +130,7 @@ class DeclaredTypeChecksTests {
 
 	}
 
-	@HubProcess("sound")
+	@HubProcess(value = "sound", durable = Durability.PERIODIC)
 	static class SoundProcess extends Handover<Pending> {
 
 	}

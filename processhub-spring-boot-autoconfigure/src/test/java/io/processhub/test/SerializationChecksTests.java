@@ -172,6 +172,19 @@ class SerializationChecksTests {
 	}
 
 	@Test
+	void atomicHandlerThatSpoilsTheStateIsRolledBack() {
+		this.verifying.withUserConfiguration(AtomicBoxProcess.class).run((context) -> {
+			Box box = context.getBean(ProcessHubOperations.class)
+				.client(Box.class, ProcessSpec.of("box", "atomic-box"));
+			assertThatExceptionOfType(MessageSerializationException.class).isThrownBy(box::spoil)
+				.withMessageContainingAll("process 'box': its state cannot be copied", "'link.next'");
+			assertThat(box.echo("intact")).isEqualTo("intact");
+			assertThatExceptionOfType(AssertionError.class)
+				.isThrownBy(context.getBean(SerializationFailures.class)::verify);
+		});
+	}
+
+	@Test
 	void verifiedStateFailsTheTestAfterAMessageWithoutCaller() {
 		this.verifying.run((context) -> {
 			box(context).echo("start");
@@ -219,7 +232,7 @@ class SerializationChecksTests {
 
 	}
 
-	@HubProcess("ring")
+	@HubProcess(value = "ring", durable = Durability.PERIODIC)
 	static class RingProcess {
 
 		@ProcessState
@@ -231,12 +244,17 @@ class SerializationChecksTests {
 
 	}
 
+	@HubProcess(value = "atomic-box", durable = Durability.NONE)
+	static class AtomicBoxProcess extends BoxProcess {
+
+	}
+
 	@HubProcess(value = "stored-box", durable = Durability.STORE)
 	static class StoredBoxProcess extends BoxProcess {
 
 	}
 
-	@HubProcess(value = "box", durable = Durability.NONE)
+	@HubProcess(value = "box", durable = Durability.NONE, atomic = false)
 	static class BoxProcess implements Box {
 
 		@ProcessState

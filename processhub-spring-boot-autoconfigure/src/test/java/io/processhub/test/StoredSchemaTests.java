@@ -322,7 +322,7 @@ class StoredSchemaTests {
 
 	}
 
-	@HubProcess(value = "wallet", stateVersion = 2)
+	@HubProcess(value = "wallet", stateVersion = 2, durable = Durability.PERIODIC)
 	static class Wallet {
 
 		@ProcessState

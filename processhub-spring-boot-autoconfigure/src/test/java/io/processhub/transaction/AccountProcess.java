@@ -116,7 +116,7 @@ abstract class AccountProcess implements Account {
 	/**
 	 * Declares its transactions on methods.
 	 */
-	@HubProcess(value = "method", onDemand = "method-*", durable = Durability.STORE)
+	@HubProcess(value = "method", onDemand = "method-*", durable = Durability.STORE, atomic = false)
 	static class OnMethod extends AccountProcess {
 
 		OnMethod(ProcessContext context, BeanFactory beans) {
@@ -141,7 +141,7 @@ abstract class AccountProcess implements Account {
 	 * Declares its transactions on the class, which does not affect inherited methods.
 	 */
 	@Transactional
-	@HubProcess(value = "class", onDemand = "class-*", durable = Durability.STORE)
+	@HubProcess(value = "class", onDemand = "class-*", durable = Durability.STORE, atomic = false)
 	static class OnClass extends AccountProcess {
 
 		OnClass(ProcessContext context, BeanFactory beans) {
@@ -175,7 +175,7 @@ abstract class AccountProcess implements Account {
 	/**
 	 * May run on the thread of its caller.
 	 */
-	@HubProcess(value = "inline", onDemand = "inline-*", durable = Durability.STORE, callerRuns = true)
+	@HubProcess(value = "inline", onDemand = "inline-*", durable = Durability.STORE, callerRuns = true, atomic = false)
 	static class CallerRuns extends OnMethod {
 
 		CallerRuns(ProcessContext context, BeanFactory beans) {

@@ -150,7 +150,7 @@ abstract class Clerk {
 	}
 
 	@Transactional
-	@HubProcess(value = "atomic", onDemand = "atomic-*", durable = Durability.STORE)
+	@HubProcess(value = "atomic", onDemand = "atomic-*", durable = Durability.STORE, atomic = false)
 	static class Atomic extends Clerk {
 
 		@OnMessage
@@ -181,7 +181,7 @@ abstract class Clerk {
 	}
 
 	@HubProcess(value = "listed", onDemand = "listed-*", durable = Durability.STORE, restart = RestartPolicy.TRANSIENT,
-			idle = "${test.idle:1m}", expireAfter = "90d")
+			idle = "${test.idle:1m}", expireAfter = "90d", atomic = false)
 	static class Listed extends Clerk {
 
 		@Override
@@ -192,7 +192,7 @@ abstract class Clerk {
 
 	}
 
-	@HubProcess(value = "plain", onDemand = "plain-*")
+	@HubProcess(value = "plain", onDemand = "plain-*", durable = Durability.NONE)
 	static class Plain {
 
 		@Autowired

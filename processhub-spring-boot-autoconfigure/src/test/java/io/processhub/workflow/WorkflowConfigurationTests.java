@@ -87,7 +87,7 @@ class WorkflowConfigurationTests {
 				Arguments.of(FailureWithoutRequest.class, "must take the request"),
 				Arguments.of(ExpiryWithoutIdle.class, "cannot expire"),
 				Arguments.of(UnstoredJournal.class, "cannot keep a journal"),
-				Arguments.of(JournalWithoutUnit.class, "would keep its journal for PT0.03S"),
+				Arguments.of(ShortJournal.class, "would keep its journal for PT30S"),
 				Arguments.of(ContentsWithoutJournal.class, "but no journal"),
 				Arguments.of(WrongReply.class, "takes a java.lang.String"),
 				Arguments.of(UnstoredProjection.class, "cannot share a transaction"));
@@ -300,7 +300,7 @@ class WorkflowConfigurationTests {
 
 	}
 
-	@HubProcess
+	@HubProcess(durable = Durability.NONE)
 	static class UnstoredRequester {
 
 		@OnReply
@@ -349,7 +349,7 @@ class WorkflowConfigurationTests {
 
 	}
 
-	@HubProcess(journal = "30d")
+	@HubProcess(journal = "30d", durable = Durability.CLUSTER)
 	static class UnstoredJournal {
 
 		@ProcessState
@@ -361,8 +361,8 @@ class WorkflowConfigurationTests {
 
 	}
 
-	@HubProcess(durable = Durability.STORE, journal = "30")
-	static class JournalWithoutUnit {
+	@HubProcess(durable = Durability.STORE, journal = "30s")
+	static class ShortJournal {
 
 		@ProcessState
 		int count;

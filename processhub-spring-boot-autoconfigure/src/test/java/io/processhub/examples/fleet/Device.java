@@ -5,13 +5,14 @@
 
 package io.processhub.examples.fleet;
 
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 
 /**
  * A device that crashes when it is told to.
  */
-@HubProcess("device")
+@HubProcess(value = "device", durable = Durability.NONE)
 class Device {
 
 	@OnMessage

@@ -10,6 +10,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.RestartPolicy;
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.process.HandoverAware;
@@ -21,7 +22,7 @@ import io.processhub.process.ProcessTimer;
  * The basket of a customer, which is thrown away when it has not been touched for half an
  * hour.
  */
-@HubProcess(value = "basket", restart = RestartPolicy.TRANSIENT)
+@HubProcess(value = "basket", restart = RestartPolicy.TRANSIENT, durable = Durability.PERIODIC, atomic = false)
 class Basket implements ProcessLifecycle, HandoverAware<Integer> {
 
 	static final Duration LIFETIME = Duration.ofMinutes(30);
