@@ -71,7 +71,7 @@ class FailedReminderTests {
 		assertThat(second.failedReminders(null).join().items()).isEmpty();
 	}
 
-	@HubProcess(value = "none", onDemand = "none-*", idle = "1m")
+	@HubProcess(value = "none", onDemand = "none-*", idle = "1m", durable = Durability.NONE)
 	static class Alarm {
 
 		@Autowired
