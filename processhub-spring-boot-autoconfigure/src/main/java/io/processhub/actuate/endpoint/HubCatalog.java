@@ -6,7 +6,6 @@
 package io.processhub.actuate.endpoint;
 
 import java.util.Map;
-import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,13 +22,6 @@ public interface HubCatalog {
 	 * if they are unknown
 	 */
 	Map<String, String> strategies(String hubId);
-
-	/**
-	 * Return the names of the hub's process types that are defined on this node.
-	 */
-	default Set<String> types(String hubId) {
-		return Set.of();
-	}
 
 	/**
 	 * Convert text to the argument of a process, using the same binding as for
