@@ -59,8 +59,6 @@ final class SupervisorContext {
 
 	final UserThreads userThreads;
 
-	final UserThreads loopThreads;
-
 	final Function<String, ProcessReference> references;
 
 	final SupervisorListener listener;
@@ -155,7 +153,6 @@ final class SupervisorContext {
 		this.scheduler = scheduler;
 		this.workers = workers;
 		this.userThreads = userThreads;
-		this.loopThreads = userThreads;
 		this.random = random;
 		this.references = references;
 		this.listener = listener;

@@ -173,10 +173,6 @@ public final class HubExecutors implements AutoCloseable {
 		return this.userThreads;
 	}
 
-	public UserThreads loopThreads() {
-		return this.userThreads;
-	}
-
 	@Override
 	public void close() {
 		Consumer<ExecutorService> shutdown = this.interrupts.mayInterrupt() ? ExecutorService::shutdownNow
