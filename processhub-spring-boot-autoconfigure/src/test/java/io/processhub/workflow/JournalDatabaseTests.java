@@ -230,7 +230,7 @@ class JournalDatabaseTests {
 
 	}
 
-	@HubProcess(value = "booked", onDemand = "booked-*", durable = Durability.STORE, journal = "30d")
+	@HubProcess(value = "booked", onDemand = "booked-*", durable = Durability.STORE, journal = "30d", atomic = false)
 	static class Booked extends Clerk.Atomic {
 
 	}

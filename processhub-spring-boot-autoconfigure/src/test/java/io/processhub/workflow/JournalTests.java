@@ -279,7 +279,7 @@ class JournalTests extends AbstractWorkflowTests {
 	}
 
 	@HubProcess(value = "journaled", onDemand = "journaled-*", durable = Durability.STORE, idle = "1m", journal = "10m",
-			restart = RestartPolicy.TRANSIENT)
+			restart = RestartPolicy.TRANSIENT, atomic = false)
 	static class Journaled extends Clerk {
 
 	}

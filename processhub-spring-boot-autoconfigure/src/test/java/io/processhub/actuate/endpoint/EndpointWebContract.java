@@ -655,7 +655,7 @@ abstract class EndpointWebContract {
 
 	}
 
-	@HubProcess("plain")
+	@HubProcess(value = "plain", durable = Durability.PERIODIC, atomic = false)
 	static class Plain implements HandoverAware<String> {
 
 		private boolean broken;
