@@ -89,11 +89,10 @@ final class Orders {
 	}
 
 	/**
-	 * Let the nodes find each other through a database, as the manual configures it.
+	 * Let the nodes find each other through a database, which needs no configuration.
 	 */
 	void useDatabase(String url) {
-		provide("default", List.of(this.cluster.write("jdbc.yml", Manual.example("discovery: jdbc"))),
-				"--spring.datasource.url=" + url);
+		provide("default", List.of(this.cluster.write("defaults.yml", "")), "--spring.datasource.url=" + url);
 	}
 
 	private Path unprotected() {

@@ -47,12 +47,10 @@ final class Database implements AutoCloseable {
 	}
 
 	/**
-	 * Return what a node must be told to keep its processes here. The nodes use the same
-	 * discovery as without a database, so that only the store differs.
+	 * Return what a node must be told to keep its processes here.
 	 */
 	List<String> arguments() {
-		return List.of("--processhub.store.type=jdbc", "--processhub.cluster.discovery=tcp-ip",
-				"--spring.datasource.url=" + this.url);
+		return List.of("--processhub.store.type=jdbc", "--spring.datasource.url=" + this.url);
 	}
 
 	String url() {

@@ -44,7 +44,8 @@ class MessageTableTests {
 	@Test
 	void databaseWithProcessesOpensAndGetsTheTable() {
 		DataSource database = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-		new ResourceDatabasePopulator(new ClassPathResource("io/processhub/store/jdbc/schema-h2.sql"))
+		new ResourceDatabasePopulator(new ClassPathResource("io/processhub/store/jdbc/schema-h2.sql"),
+				new ClassPathResource("io/processhub/store/jdbc/cluster-h2.sql"))
 			.execute(database);
 		ApplicationContextRunner application = this.runner.withBean(DataSource.class, () -> database)
 			.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class))

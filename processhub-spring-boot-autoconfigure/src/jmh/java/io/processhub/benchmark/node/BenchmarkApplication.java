@@ -27,7 +27,7 @@ public class BenchmarkApplication {
 	public static void main(String[] args) {
 		Driver.endWithIt();
 		new SpringApplicationBuilder(BenchmarkApplication.class).web(WebApplicationType.NONE)
-			.properties("processhub.store.type=none")
+			.properties("processhub.store.type=none", "processhub.cluster.discovery=tcp-ip")
 			.run(args);
 	}
 

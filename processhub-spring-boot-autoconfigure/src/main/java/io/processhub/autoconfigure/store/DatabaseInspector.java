@@ -14,12 +14,14 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.support.ScopeNotActiveException;
 
 import io.processhub.autoconfigure.StoreDatabase;
 import io.processhub.autoconfigure.StoreDatabase.Location;
 import io.processhub.autoconfigure.StoreDatabase.Unusable;
 import io.processhub.autoconfigure.StoreDatabase.Usable;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.StartupWatchdog;
 
 /**
  * Finds out whether the store can use the application's {@link DataSource}.
@@ -48,12 +50,19 @@ final class DatabaseInspector {
 							"Mark the DataSource for the store with @Primary.")
 					: new Unusable("the application has no DataSource", "Set 'spring.datasource.url'.");
 		}
+		// The step runs on another thread, which must not create beans
+		return StartupWatchdog.call("a connection to the database of the process store",
+				() -> connect(application, requested));
+	}
+
+	private static StoreDatabase connect(DataSource application, boolean requested) {
 		DataSource primary = PrimaryDataSource.of(application);
 		try (Connection connection = primary.getConnection()) {
 			return inspect(connection, requested);
 		}
 		catch (SQLException | RuntimeException ex) {
-			if (primary != application && ex instanceof IllegalStateException) {
+			if (primary != application
+					&& (ex instanceof IllegalStateException || ex instanceof ScopeNotActiveException)) {
 				return new Unusable(
 						"the routing DataSource chooses no database (%s)".formatted(ErrorText.rootMessage(ex)),
 						"Give it a default target.");

@@ -112,8 +112,7 @@ public final class ProcessStoreAutoConfiguration {
 			for (String name : beanFactory.getBeanNamesForType(DataSource.class, true, false)) {
 				beanFactory.registerDependentBean(name, DATABASE);
 			}
-			return StartupWatchdog.call("a connection to the database of the process store",
-					() -> DatabaseInspector.inspect(dataSources, properties.store().type() != null));
+			return DatabaseInspector.inspect(dataSources, properties.store().type() != null);
 		}
 
 		@Bean

@@ -7,6 +7,7 @@ package io.processhub.autoconfigure.store;
 
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ConfigurableApplicationContext;
 
 import io.processhub.actuate.endpoint.HubCatalog;
 import io.processhub.autoconfigure.ConfiguredHubCatalog;
@@ -47,14 +49,16 @@ class StoreQuorumConfigurationTests {
 		.withPropertyValues(this.database.properties());
 
 	@Test
-	void applicationThatAsksForNeitherGetsNoNewTable() {
-		this.database.application().run((context) -> {
-			assertThat(context.getBeansOfType(NodeTable.class)).isEmpty();
-			assertThat(this.database.jdbc()
-				.queryForList("SELECT TABLE_NAME FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_NAME LIKE 'PROCESSHUB%'",
-						String.class))
-				.containsExactlyInAnyOrder("PROCESSHUB_PROCESS", "PROCESSHUB_MESSAGE");
-		});
+	void storeQuorumIsTheDefaultUnlessMembersAreListed() {
+		this.store.run((context) -> assertThat(strategy(context)).isEqualTo("store-quorum"));
+		this.store.withPropertyValues("processhub.cluster.members=127.0.0.1")
+			.run((context) -> assertThat(strategy(context)).isEqualTo("divergence"));
+	}
+
+	private static @Nullable String strategy(ConfigurableApplicationContext context) {
+		return new ConfiguredHubCatalog(context.getBean(ProcessHubProperties.class), context.getBeanFactory())
+			.strategies("default")
+			.get("partition-tolerance");
 	}
 
 	@Test
@@ -90,6 +94,7 @@ class StoreQuorumConfigurationTests {
 	@CsvSource({ DISCOVERY + ", PROCESSHUB_NODE", STRATEGY + ", PROCESSHUB_MEMBER_LIST" })
 	void missingTableFailsTheStartWithTheRemedy(String property, String table) {
 		this.store.run((context) -> assertThat(context).hasNotFailed());
+		this.database.jdbc().execute("DROP TABLE " + table);
 		this.database.application()
 			.withPropertyValues(property, "processhub.store.jdbc.initialize-schema=never")
 			.run((context) -> assertThat(context).getFailure()

@@ -28,7 +28,7 @@ public class SoakApplication {
 	public static void main(String[] args) {
 		Driver.endWithIt();
 		new SpringApplicationBuilder(SoakApplication.class).web(WebApplicationType.NONE)
-			.properties("processhub.store.type=none")
+			.properties("processhub.store.type=none", "processhub.cluster.discovery=tcp-ip")
 			.run(args);
 	}
 
