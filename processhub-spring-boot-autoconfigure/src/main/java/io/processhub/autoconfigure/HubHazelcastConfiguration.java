@@ -65,14 +65,12 @@ import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.direct.DirectSettings;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastCluster;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterGuard;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterLoggerFactory;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterMember;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterRuntimeHints;
 import io.processhub.cluster.hazelcast.discovery.HazelcastClusterJoinException;
 import io.processhub.cluster.hazelcast.discovery.HazelcastClusterVersionException;
-import io.processhub.cluster.hazelcast.discovery.LocalProtocolCheck;
-import io.processhub.cluster.hazelcast.discovery.NodeTableCheck;
-import io.processhub.cluster.hazelcast.discovery.NodeTableDiscovery;
 import io.processhub.cluster.hazelcast.tls.HazelcastClusterTlsException;
 import io.processhub.cluster.tls.NodeTls;
 import io.processhub.context.HubConfigurationException;
@@ -222,7 +220,7 @@ class HubHazelcastConfiguration {
 
 	private static void register(HazelcastInstance instance, NodeRegistration registration, @Nullable String name) {
 		try {
-			NodeTableCheck.register(instance, registration, name, NodeRegistration.REFUSAL_DELAY);
+			HazelcastClusterGuard.afterJoin(instance, registration, name);
 		}
 		catch (HazelcastClusterJoinException ex) {
 			throw ClusterStartFailures.translate(ex);
@@ -337,12 +335,9 @@ class HubHazelcastConfiguration {
 				properties.nodeName(), applicationPackages(beanFactory),
 				ApplicationName.of(beanFactory, beanFactory.getBean(Environment.class)));
 		try {
-			if (settings.discovery() != Discovery.NONE) {
-				LocalProtocolCheck.check(settings, properties.cluster().name() != null);
-			}
 			Config config = HazelcastClusterConfig.create(settings, discoveryRegistration(beanFactory));
-			beanFactory.getBeanProvider(NodeRegistration.class)
-				.ifAvailable((registration) -> NodeTableDiscovery.publishRowId(config, registration));
+			HazelcastClusterGuard.beforeJoin(config, settings, properties.cluster().name() != null,
+					beanFactory.getBeanProvider(NodeRegistration.class).getIfAvailable());
 			// Use the application's class loader, because messages are instances of
 			// application classes
 			config.setClassLoader(resourceLoader.getClassLoader());

@@ -6,6 +6,7 @@
 package io.processhub.test;
 
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 
 import javax.sql.DataSource;
 
@@ -29,6 +30,7 @@ import io.processhub.cluster.ClusterName;
 import io.processhub.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
 
 /**
@@ -84,10 +86,10 @@ class MemoryStoreAutoConfigurationTests {
 	void unsupportedDatabaseRecommendsMemory(String product) throws SQLException {
 		DataSource dataSource = Mockito.mock(DataSource.class, Mockito.RETURNS_DEEP_STUBS);
 		given(dataSource.getConnection().getMetaData().getDatabaseProductName()).willReturn(product);
-		assertFails(
-				this.runner.withBean(DataSource.class, () -> dataSource)
-					.withPropertyValues("processhub.store.type=jdbc", "processhub.store.jdbc.initialize-schema=always"),
-				"'processhub.store.type' to 'memory'");
+		given(dataSource.getConnection().createStatement().executeQuery(anyString()))
+			.willThrow(new SQLSyntaxErrorException("No such table", "42501"));
+		assertFails(this.runner.withBean(DataSource.class, () -> dataSource)
+			.withPropertyValues("processhub.store.type=jdbc"), "'processhub.store.type' to 'memory'");
 	}
 
 	private static void assertFails(ApplicationContextRunner runner, String remedy) {

@@ -200,7 +200,7 @@ class ProcessStoreAutoConfigurationTests {
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.hasMessageContaining("The process types [account] of hub 'default' are durable = STORE")
-				.hasMessageContaining("Set 'processhub.store.type' to 'jdbc'"));
+				.hasMessageContaining("leave 'processhub.store.type' unset"));
 	}
 
 	@Test
