@@ -55,8 +55,8 @@ public record HubEngineStore(ProcessStore store, Executor executor, @Nullable Me
 	 */
 	static @Nullable String whyNoMessages(@Nullable HubEngineStore store) {
 		if (store == null || store.messages() == null) {
-			return "Add spring-boot-starter-jdbc, Jackson and the driver of your database, and set "
-					+ "'processhub.store.type' to 'jdbc'. Tests without a supported database can set the property to 'memory'";
+			return "Add spring-boot-starter-jdbc with a DataSource, and leave 'processhub.store.type' unset. "
+					+ "Tests without a supported database can set the property to 'memory'";
 		}
 		try {
 			store.store().messages();
@@ -79,7 +79,7 @@ public record HubEngineStore(ProcessStore store, Executor executor, @Nullable Me
 	static MemberListStore requireMemberLists(@Nullable HubEngineStore store) {
 		MemberListStore lists = (store != null) ? store.memberLists() : null;
 		Assert.state(lists != null,
-				"The strategy 'store-quorum' needs a database: set 'processhub.store.type' to 'jdbc'");
+				"The strategy 'store-quorum' needs a database: add a DataSource, and leave 'processhub.store.type' unset");
 		return lists;
 	}
 

@@ -43,7 +43,6 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.SendOptions;
-import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.ProcessHubHook;
@@ -302,7 +301,7 @@ class ReactiveProcessTests {
 
 	}
 
-	@HubProcess(value = "account", durable = Durability.STORE)
+	@HubProcess(value = "account", atomic = false)
 	static class AccountProcess implements Account {
 
 		private final ProcessHubOperations hub;

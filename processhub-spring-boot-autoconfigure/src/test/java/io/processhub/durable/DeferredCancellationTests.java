@@ -26,6 +26,7 @@ import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
 import io.processhub.ProcessHubOperations;
 import io.processhub.SendOptions;
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.process.ProcessContext;
 import io.processhub.testing.transaction.DatabaseCluster;
@@ -186,7 +187,7 @@ class DeferredCancellationTests {
 
 	}
 
-	@HubProcess(value = "atomic", onDemand = "atomic-*", atomic = true)
+	@HubProcess(value = "atomic", onDemand = "atomic-*", durable = Durability.PERIODIC)
 	static class AtomicJournal extends Journal.Base {
 
 		AtomicJournal(Journal.Script script, ProcessContext context) {

@@ -38,7 +38,7 @@ class MessageTableTests {
 	@Test
 	void withoutAStoreTheCallSaysWhatToAdd() {
 		this.runner.run((context) -> assertThatIllegalStateException().isThrownBy(() -> send(context))
-			.withMessageContaining("set 'processhub.store.type' to 'jdbc'"));
+			.withMessageContaining("Add spring-boot-starter-jdbc with a DataSource"));
 	}
 
 	@Test

@@ -36,6 +36,7 @@ import org.springframework.context.annotation.Configuration;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
+import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.HubTask;
 import io.processhub.annotation.OnMessage;
@@ -261,7 +262,7 @@ class ScrapeTests {
 
 	}
 
-	@HubProcess("counter")
+	@HubProcess(value = "counter", durable = Durability.PERIODIC)
 	static class Counter implements HandoverAware<Long> {
 
 		private long value;

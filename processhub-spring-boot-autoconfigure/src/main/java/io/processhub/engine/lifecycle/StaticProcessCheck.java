@@ -65,7 +65,7 @@ public final class StaticProcessCheck {
 		ignored.values().removeIf(List::isEmpty);
 		if (!ignored.isEmpty()) {
 			logger.warn(("Hub '%s' ignores the changed settings of static processes that already exist: %s. "
-					+ "To apply the settings and keep the state, set reconfigurable = true in @HubProcess. To change "
+					+ "To apply the settings and keep the state, remove reconfigurable = false from @HubProcess. To change "
 					+ "the type, call hub.stop(id), which deletes the state, and restart an updated node")
 				.formatted(this.context.hubId(), ignored));
 		}
