@@ -120,10 +120,10 @@ class ChangedSettingsTests {
 	}
 
 	@Test
-	void hotSwapWithoutHandoverIsReportedForABackgroundProcessWithClusterState(CapturedOutput output) {
+	void hotSwapWithoutHandoverIsNotReportedForTypesThatAreSavedWhenTheyStop(CapturedOutput output) {
 		start(this.runner.withUserConfiguration(ClusterRoom.class, ClusterPoller.class, StoredPoller.class)
 			.withPropertyValues(HUB + "migration.strategy=hot-swap", HUB + "migration.handover=false"));
-		assertThat(output).contains("[cluster-poller] have state");
+		assertThat(output).doesNotContain("have state");
 	}
 
 	@Test
@@ -140,7 +140,7 @@ class ChangedSettingsTests {
 		application.run((context) -> assertThat(context).hasNotFailed());
 	}
 
-	@HubProcess("room")
+	@HubProcess(value = "room", durable = Durability.PERIODIC)
 	static class Room {
 
 		@ProcessState
@@ -148,7 +148,7 @@ class ChangedSettingsTests {
 
 	}
 
-	@HubProcess(value = "account", durable = Durability.STORE)
+	@HubProcess(value = "account", reconfigurable = false)
 	static class Account extends Room {
 
 	}
@@ -182,7 +182,7 @@ class ChangedSettingsTests {
 
 	}
 
-	@HubProcess(value = "feed", durable = Durability.STORE, reconfigurable = true)
+	@HubProcess("feed")
 	static class Feed {
 
 		@ProcessState

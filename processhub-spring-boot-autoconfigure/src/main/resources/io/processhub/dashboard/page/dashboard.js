@@ -163,11 +163,6 @@ function route(known) {
 	}
 	pages.get(page)?.close?.();
 	page = pages.has(name) ? name : "overview";
-	// Links of earlier releases name a process without its page
-	if (values.process && ["overview", "cluster"].includes(page)) {
-		page = "process";
-		values.id = values.process;
-	}
 	tabs.forEach((tab) => tab.setAttribute("aria-current", tab.value === page ? "page" : "false"));
 	document.querySelectorAll("main").forEach((main) => { main.hidden = main.id !== page; });
 	// The lists are not live
