@@ -21,7 +21,8 @@ import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.OnMessageHandlers;
 
 /**
- * Warns at startup about strategy options that disable a feature of a process class.
+ * Warns at startup about strategy options that have no effect, or that disable a feature
+ * of a process class.
  */
 final class StrategyWarnings {
 
@@ -39,6 +40,13 @@ final class StrategyWarnings {
 								+ "Set 'processhub.hubs.%s.migration.handover' to true")
 							.formatted(stateful, hub));
 			}
+		}
+		List<String> saved = ProcessTypes.names(types, (type) -> type.states().isWriteThrough());
+		if (strategies.migration() instanceof HotSwap && !saved.isEmpty()
+				&& types.values().stream().noneMatch(ProcessType::supportsHotSwap)) {
+			logger.warn(("The strategy 'hot-swap' of hub '%s' has no effect. The process types %s save each change, "
+					+ "so they move by cold swap. Remove the strategy, or set durable = PERIODIC or NONE")
+				.formatted(hub, saved));
 		}
 		if (strategies.redundancy() instanceof Replication replication
 				&& replication.signal() == RedundancySignal.NONE) {

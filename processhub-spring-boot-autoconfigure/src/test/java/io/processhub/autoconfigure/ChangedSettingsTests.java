@@ -67,7 +67,7 @@ class ChangedSettingsTests {
 		});
 		this.runner.withUserConfiguration(Account.class, Room.class)
 			.run((context) -> await().untilAsserted(() -> assertThat(output)
-				.contains("such as 'room-1', but the type is not durable = STORE", "@FormerNames(\"ticket\")")
+				.contains("set aside 1 stored processes of type 'room'", "@FormerNames(\"ticket\")")
 				.doesNotContain("processes of type 'account'")));
 	}
 
@@ -124,6 +124,16 @@ class ChangedSettingsTests {
 		start(this.runner.withUserConfiguration(ClusterRoom.class, ClusterPoller.class, StoredPoller.class)
 			.withPropertyValues(HUB + "migration.strategy=hot-swap", HUB + "migration.handover=false"));
 		assertThat(output).doesNotContain("have state");
+	}
+
+	@Test
+	void hotSwapThatAppliesToNoTypeIsReported(CapturedOutput output) {
+		ApplicationContextRunner hotSwap = this.runner.withUserConfiguration(Account.class)
+			.withPropertyValues(HUB + "migration.strategy=hot-swap");
+		start(hotSwap.withUserConfiguration(Room.class));
+		assertThat(output).doesNotContain("has no effect");
+		start(hotSwap);
+		assertThat(output).contains("has no effect", "[account] save each change");
 	}
 
 	@Test

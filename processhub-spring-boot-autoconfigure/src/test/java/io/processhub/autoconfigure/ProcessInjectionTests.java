@@ -35,7 +35,6 @@ import org.springframework.context.annotation.Scope;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.annotation.HubProcess;
-import io.processhub.annotation.ProcessState;
 import io.processhub.process.ProcessContext;
 import io.processhub.test.ProcessHubTestAutoConfiguration;
 
@@ -149,8 +148,7 @@ class ProcessInjectionTests {
 	@HubProcess(value = "counter", onDemand = "counter-*")
 	static class CounterProcess implements Counter {
 
-		@ProcessState
-		private int count;
+		private transient int count;
 
 		@Override
 		public int add() {
