@@ -66,7 +66,9 @@ class ConfigurationReferenceTests {
 		StringBuilder table = new StringBuilder("| property | default | |\n|---|---|---|\n");
 		for (Map<String, Object> property : properties) {
 			String name = (String) property.get("name");
-			Object value = property.get("defaultValue");
+			// The metadata has the default access of an endpoint with an underscore
+			Object value = name.endsWith(".access") ? String.valueOf(property.get("defaultValue")).replace('_', '-')
+					: property.get("defaultValue");
 			table.append("| `%s` | %s | %s |\n".formatted(name, values(value, choices(metadata, property)),
 					((String) property.get("description")).replace("*", "\\*").replace("|", "\\|")));
 		}
