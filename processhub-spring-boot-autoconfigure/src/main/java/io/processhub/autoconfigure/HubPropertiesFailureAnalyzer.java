@@ -91,6 +91,11 @@ class HubPropertiesFailureAnalyzer extends AbstractFailureAnalyzer<BindException
 			return "Remove it: '%s' has no properties of its own.".formatted(names.parent());
 		}
 		String wrong = unknown.getElement(length, ConfigurationPropertyName.Form.DASHED);
+		if (names.parent().toString().equals(ProcessHubProperties.PREFIX)
+				&& PropertyNames.of(ResolvableType.forClass(HubProperties.class)).contains(wrong)) {
+			return "This is a property of a hub. For the default hub, write 'processhub.hubs.default.%s'."
+				.formatted(unknown.subName(length));
+		}
 		return Suggestions.didYouMean(wrong, names.valid())
 				+ "The properties under '%s' are %s.".formatted(names.parent(), Suggestions.list(names.valid()));
 	}

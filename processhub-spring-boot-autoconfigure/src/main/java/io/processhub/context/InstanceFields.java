@@ -124,8 +124,8 @@ final class InstanceFields {
 					"The @HubProcess bean '%s' would lose the values of the fields %s whenever a process moves or restarts."
 						.formatted(this.bean.beanName(), names),
 					("In %s, annotate each of these fields with @ProcessState to keep its value, or declare it "
-							+ "'transient' (Kotlin: @Transient) or 'final' if each instance sets it anew. If the type "
-							+ "has nothing to keep, set durable = Durability.NONE.")
+							+ "'transient' (Kotlin: @Transient) if each instance may start with its initial value. If the "
+							+ "type has nothing to keep, set durable = Durability.NONE.")
 						.formatted(this.bean.userClass().getName()));
 		}
 	}

@@ -71,6 +71,11 @@ class ConfigurationMistakeTests {
 						"The properties under 'processhub' are 'accept-processes', 'cluster', 'dashboard', 'enabled', "
 								+ "'executor', 'hubs', 'messages', 'node-name', 'observations', 'readiness-follows-quorum', "
 								+ "'show-states', 'store', 'warm-up'."),
+				new Mistake("a property of a hub at the top level", """
+						processhub:
+						  call-timeout: 15s
+						""", "There is no property 'processhub.call-timeout'",
+						"write 'processhub.hubs.default.call-timeout'"),
 				new Mistake("hubs that are a text", """
 						processhub:
 						  hubs: orders
