@@ -151,9 +151,8 @@ public record HubProperties(@DefaultValue("false") boolean primary, @DefaultValu
 	 * @param strategy Strategy that decides how processes move to another node: a
 	 * built-in one, or the name of a bean.
 	 * @param properties Options of a custom strategy.
-	 * @param handover Whether the new instance of a NONE or PERIODIC process, or of a
-	 * background process with CLUSTER, receives the state of the old one, for 'hot-swap'.
-	 * With 'cold-swap' it always does.
+	 * @param handover Whether the new instance of a NONE or PERIODIC process receives the
+	 * state of the old one, for 'hot-swap'. With 'cold-swap' it always does.
 	 * @param retention How long the state of the old instance is kept after the switch,
 	 * in case the new one fails, for 'hot-swap'.
 	 * @param confirmHandover Whether the old instance is kept until the target node has
