@@ -21,8 +21,8 @@ import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.time.Durations;
 
 /**
- * Resolves and validates the attributes of {@link HubProcess} that determine what is
- * saved and when a process leaves memory.
+ * Resolves and validates the attributes of {@link HubProcess} for durability, rollbacks,
+ * the journal and passivation.
  */
 final class PersistenceAttributes {
 

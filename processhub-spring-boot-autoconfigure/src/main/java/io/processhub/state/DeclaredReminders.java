@@ -69,7 +69,7 @@ public record DeclaredReminders(Reminders before, Reminders after) {
 	}
 
 	/**
-	 * Return the names of the reminders that the code has given up.
+	 * Return the names of the reminders that the code has stopped setting.
 	 * @param hasHandler tests whether the process can handle the message of a reminder
 	 */
 	public List<String> obsolete(Predicate<Reminder> hasHandler) {

@@ -113,7 +113,7 @@ final class ReminderScheduler implements Runnable {
 	}
 
 	/**
-	 * End the reminders that the code of a process has given up. Called when
+	 * End the reminders that the code of a process has stopped setting. Called when
 	 * {@code started} has returned, before any reminder is delivered.
 	 * @param before the reminders with which the instance was created
 	 */

@@ -79,14 +79,14 @@ class CallCostTests {
 	}
 
 	@Test
-	void firstCallTakesTwoRoundTrips() {
+	void firstCallLooksUpTheSpecAndThenTakesAndSavesTheRow() {
 		// The first process of each directory slot also loads the highest epoch
 		String id = IntStream.iterate(10, (i) -> i + 1)
 			.mapToObj((i) -> "resident-" + i)
 			.filter((each) -> Slots.of(each) == Slots.of("resident-0"))
 			.findFirst()
 			.orElseThrow();
-		assertThat(requests(() -> journal(id).note("a"))).hasSize(2);
+		assertThat(requests(() -> journal(id).note("a"))).hasSize(3);
 	}
 
 	@Test
