@@ -66,6 +66,15 @@ public record PersistenceSettings(Durability durability, int version, @Nullable 
 	}
 
 	/**
+	 * Return whether the type is stored only for its specs and reminders. A passivated
+	 * process of such a type has no row unless it has something to remember.
+	 */
+	public boolean isStoredWithoutState() {
+		JsonStateSerializer serializer = storeSerializer();
+		return serializer != null && serializer.stateType() == Object.class;
+	}
+
+	/**
 	 * Return whether replies wait until the state has been persisted.
 	 */
 	public boolean isWriteThrough() {

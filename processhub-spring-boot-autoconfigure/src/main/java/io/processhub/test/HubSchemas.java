@@ -96,8 +96,7 @@ final class HubSchemas {
 		if (json.argumentType() != Object.class) {
 			children.add(this.values.of(json.argumentType()).named("argument", List.of()));
 		}
-		if (json.stateType() == Object.class) {
-			// A stored type without state
+		if (type.states().isStoredWithoutState()) {
 			return;
 		}
 		SchemaNode state = this.values.of(json.stateType());

@@ -20,6 +20,7 @@ import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.process.ProcessContext;
+import io.processhub.state.JsonStateSerializer;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.OnDemand;
@@ -129,6 +130,7 @@ class DefaultPassivationTests {
 	@Test
 	void processWithoutStateKeepsARowOnlyIfItHasSomethingToRemember() {
 		this.stateless = true;
+		this.cluster.form = new JsonStateSerializer(new JacksonStoreCodec(), Object.class, Object.class);
 		Member member = this.cluster.join("m1");
 		call(member, "add");
 		this.cluster.await(member.hub.call("room-reminder", Map.of("later", Duration.ofDays(1))));

@@ -154,6 +154,13 @@ class WorkflowSimulationTests {
 			.isTrue();
 	}
 
+	@ParameterizedTest
+	@ValueSource(longs = { 1799541013, 1799541030 })
+	void waitForAResultOutlastsAPassivationThatLeavesNoRow(long seed) {
+		SimulationPlan plan = new ChildWorkflowsPlan();
+		assertThat(SimulationRun.of(plan.course(seed), plan).failure()).isNull();
+	}
+
 	@Test
 	void invariantsHoldWithChildWorkflows() {
 		assertInvariants("child workflows", new ChildWorkflowsPlan());

@@ -278,9 +278,9 @@ public final class IdlePassivator {
 	 */
 	private boolean hasNothingToRemember(StoredSpec spec, Snapshot snapshot) {
 		ProcessType type = OnDemand.find(this.context.types().values(), spec.id());
-		return type != null && type.names().all().contains(spec.type()) && type.states().journal() == null
-				&& snapshot.state() == null && snapshot.reminders().isEmpty() && spec.argument() == null
-				&& Objects.equals(spec.tag(), type.tag()) && spec.restart() == type.restart()
+		return type != null && type.names().all().contains(spec.type()) && type.states().isStoredWithoutState()
+				&& type.states().journal() == null && snapshot.state() == null && snapshot.reminders().isEmpty()
+				&& spec.argument() == null && Objects.equals(spec.tag(), type.tag()) && spec.restart() == type.restart()
 				&& spec.metadata().isEmpty() && spec.places().isEmpty();
 	}
 

@@ -140,7 +140,7 @@ public final class ResultAnnouncer {
 		if (ids.isEmpty()) {
 			this.waiters.refreshAll();
 		}
-		return TimeLimit.withTimeout(this.context, this.waiters.refresh(ids), READ_TIMEOUT, () -> null);
+		return TimeLimit.withTimeout(this.context, this.waiters.onAnnounced(ids), READ_TIMEOUT, () -> null);
 	}
 
 	/**

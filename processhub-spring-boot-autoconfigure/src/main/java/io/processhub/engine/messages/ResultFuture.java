@@ -8,6 +8,7 @@ package io.processhub.engine.messages;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,18 @@ final class ResultFuture extends CallFuture<@Nullable Object> {
 	 */
 	private final boolean mayAppear;
 
+	/**
+	 * Whether passivation can delete the row of the process. A missing row then shows a
+	 * stop only after an announcement.
+	 */
+	private final boolean rowIsOptional;
+
+	private final AtomicInteger announcements = new AtomicInteger();
+
+	private volatile int announcementsBeforeRead;
+
+	private volatile int announcementsHandled;
+
 	private volatile boolean seen;
 
 	private volatile boolean expired;
@@ -59,7 +72,7 @@ final class ResultFuture extends CallFuture<@Nullable Object> {
 	private volatile boolean lastRead;
 
 	ResultFuture(CallContext calls, DurableMessageSerializer serializer, String processId, Class<?> type,
-			Duration timeout, boolean mayAppear) {
+			Duration timeout, boolean mayAppear, boolean rowIsOptional) {
 		super(calls);
 		this.hub = calls.hubId();
 		this.serializer = serializer;
@@ -67,6 +80,7 @@ final class ResultFuture extends CallFuture<@Nullable Object> {
 		this.type = type;
 		this.timeout = timeout;
 		this.mayAppear = mayAppear;
+		this.rowIsOptional = rowIsOptional;
 	}
 
 	String processId() {
@@ -84,11 +98,19 @@ final class ResultFuture extends CallFuture<@Nullable Object> {
 		this.expired = true;
 	}
 
+	void onAnnounced() {
+		this.announcements.incrementAndGet();
+	}
+
 	void beforeRead() {
+		this.announcementsBeforeRead = this.announcements.get();
 		this.lastRead = this.expired;
 	}
 
-	void onRead(boolean exists, @Nullable ProcessResult result) {
+	void onRead(boolean hasRow, @Nullable ProcessResult result) {
+		boolean announced = this.announcementsBeforeRead != this.announcementsHandled;
+		this.announcementsHandled = this.announcementsBeforeRead;
+		boolean exists = hasRow || (this.rowIsOptional && this.seen && !announced);
 		if (result != null) {
 			deliver(result);
 		}

@@ -34,6 +34,8 @@ import io.processhub.state.ProcessResult;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.StoreRefusedException;
 import io.processhub.store.StoredState;
+import io.processhub.supervisor.definition.OnDemand;
+import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.Backoff;
 import io.processhub.time.Durations;
 
@@ -100,8 +102,10 @@ public final class ResultWaiters {
 	 */
 	public CompletableFuture<@Nullable Object> await(String id, boolean hasSpec, Class<?> type, Duration timeout) {
 		this.specs.checkId(id);
-		boolean mayAppear = hasSpec || this.context.onDemand(id) != null || this.registry.get(id) != null;
-		ResultFuture future = new ResultFuture(this.calls, this.table.serializer(), id, type, timeout, mayAppear);
+		ProcessType onDemand = OnDemand.find(this.context.types().values(), id);
+		boolean mayAppear = hasSpec || onDemand != null || this.registry.get(id) != null;
+		ResultFuture future = new ResultFuture(this.calls, this.table.serializer(), id, type, timeout, mayAppear,
+				onDemand != null && onDemand.states().isStoredWithoutState());
 		ProcessHubException refusal = add(future);
 		if (refusal != null) {
 			future.end(refusal);
@@ -166,6 +170,15 @@ public final class ResultWaiters {
 
 	synchronized void refreshAll() {
 		refresh(this.waiting.keySet());
+	}
+
+	/**
+	 * Read the rows of processes that may have completed or been removed.
+	 * @return a stage that completes when the reads have ended
+	 */
+	synchronized CompletionStage<Void> onAnnounced(Collection<String> ids) {
+		ids.forEach((id) -> this.waiting.getOrDefault(id, Set.of()).forEach(ResultFuture::onAnnounced));
+		return refresh(ids);
 	}
 
 	/**
