@@ -311,6 +311,8 @@ class DatabaseServerTests {
 			Assumptions.assumeFalse(this.server.url().contains(":postgresql:"),
 					"A primary of PostgreSQL is restarted to become a standby");
 			JdbcTemplate jdbc = new JdbcTemplate(this.database);
+			// The user below may not create the tables
+			application(this.database, "PROCESSHUB_").run((context) -> assertThat(context).hasNotFailed());
 			// The privileges of root would override read_only
 			jdbc.execute("CREATE USER shop@'127.0.0.1'");
 			jdbc.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON *.* TO shop@'127.0.0.1'");
