@@ -44,8 +44,7 @@ final class ApiTypes {
 	private static final List<String> BEANS = List.of("io.processhub.store.ProcessStore",
 			"io.processhub.store.MessageStore", "io.processhub.store.StoreCodec", "io.processhub.store.NamedValues",
 			"io.processhub.store.EntryLockedException", "io.processhub.store.EntryRefusedException",
-			"io.processhub.store.StoreRefusedException", "io.processhub.store.UncertainCommitException",
-			"io.processhub.store.WorkflowProcessStore", "io.processhub.store.WorkflowMessageStore");
+			"io.processhub.store.StoreRefusedException", "io.processhub.store.UncertainCommitException");
 
 	private static final Pattern SHOWN = Pattern.compile("L(io/processhub/[\\w/]+(?:[$.]\\w+)*)");
 

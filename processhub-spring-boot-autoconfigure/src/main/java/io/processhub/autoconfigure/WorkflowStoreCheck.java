@@ -16,8 +16,6 @@ import io.processhub.logging.ErrorText;
 import io.processhub.store.JournalStore;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StoreCodec;
-import io.processhub.store.WorkflowMessageStore;
-import io.processhub.store.WorkflowProcessStore;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 
@@ -28,7 +26,7 @@ final class WorkflowStoreCheck {
 
 	static final String USE_MEMORY = " Tests without a supported database can set the property to 'memory'.";
 
-	private static final String USE_JDBC = "Give the application a DataSource and leave 'processhub.store.type' unset, or ";
+	private static final String USE_JDBC = "Give the application a DataSource and leave 'processhub.store.type' unset.";
 
 	private WorkflowStoreCheck() {
 	}
@@ -37,12 +35,9 @@ final class WorkflowStoreCheck {
 			ObjectProvider<ProcessStore> stores, ObjectProvider<StoreCodec> codecs) {
 		for (ProcessType type : types) {
 			boolean expires = type.onDemand() != null && type.onDemand().expireAfter() != null;
-			if ((expires || type.states().projection() != null)
-					&& !(stores.getIfAvailable() instanceof WorkflowProcessStore)) {
-				throw new HubConfigurationException(hub,
-						"The process type '%s' has %s, which its store does not support.".formatted(type.name(),
-								expires ? "'expireAfter'" : "a StateProjection"),
-						USE_JDBC + "let your store implement WorkflowProcessStore.");
+			if ((expires || type.states().projection() != null) && stores.getIfAvailable() == null) {
+				throw new HubConfigurationException(hub, "The process type '%s' has %s, which needs a store."
+					.formatted(type.name(), expires ? "'expireAfter'" : "a StateProjection"), USE_JDBC + USE_MEMORY);
 			}
 			if (type.states().journal() != null) {
 				checkJournal(hub, type, durability, stores.getIfAvailable());
@@ -73,8 +68,7 @@ final class WorkflowStoreCheck {
 			.formatted(type.currentName());
 		JournalStore journal = (store != null) ? store.journal() : null;
 		if (store == null || journal == null) {
-			throw new HubConfigurationException(hub, description,
-					USE_JDBC + "let your ProcessStore provide a JournalStore." + USE_MEMORY);
+			throw new HubConfigurationException(hub, description, USE_JDBC + USE_MEMORY);
 		}
 		try {
 			// Entries are committed through the message store
@@ -87,12 +81,12 @@ final class WorkflowStoreCheck {
 	}
 
 	private static void checkMessages(String hub, String subject, @Nullable ProcessStore store) {
-		String description = subject + " needs a store for durable messages that supports workflows.";
+		String description = subject + " needs a store  for durable messages.";
 		try {
-			if (store == null || !(store.messages() instanceof WorkflowMessageStore)) {
-				throw new HubConfigurationException(hub, description,
-						USE_JDBC + "let your ProcessStore provide a WorkflowMessageStore." + USE_MEMORY);
+			if (store == null) {
+				throw new HubConfigurationException(hub, description, USE_JDBC + USE_MEMORY);
 			}
+			store.messages();
 		}
 		catch (UnsupportedOperationException ex) {
 			throw new HubConfigurationException(hub, description, ErrorText.message(ex), ex);

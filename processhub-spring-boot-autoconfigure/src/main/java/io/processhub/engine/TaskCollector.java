@@ -80,7 +80,7 @@ record TaskCollector(HubParts hub) {
 						message);
 			}).toList();
 			return Optional.of(new Stored(
-					names.isEmpty() ? Set.of() : table.workflows().findPausedTasks(hub, names.keySet()), queued));
+					names.isEmpty() ? Set.of() : table.store().findPausedTasks(hub, names.keySet()), queued));
 		});
 		return TimeLimit.withTimeout(this.hub.context, read.exceptionally((failure) -> Optional.empty()), TIMEOUT,
 				Optional::empty);

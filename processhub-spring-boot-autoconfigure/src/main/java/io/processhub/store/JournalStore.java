@@ -90,8 +90,8 @@ public interface JournalStore {
 	boolean deleteExpired(Instant now);
 
 	/**
-	 * Remove processes as {@link WorkflowProcessStore#removeIf} does, and delete their
-	 * journals in the same commit. Any other removal keeps the journal.
+	 * Remove processes as {@link ProcessStore#removeIf} does, and delete their journals
+	 * in the same commit. Any other removal keeps the journal.
 	 * @param hub the hub id
 	 * @param ids the process ids
 	 * @param condition receives each process that has not been removed yet, and whether

@@ -6,11 +6,13 @@
 package io.processhub.store;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,12 @@ import io.processhub.MessageStatus;
  * A message is delayed, waiting for delivery, or permanently failed. There is no status
  * for a message that is being handled: only the instance of the target process reads the
  * message, and only an instance that can still save its state can mark it as handled.
+ * <p>
+ * A commit that adds an outcome also deletes the delayed message with its
+ * {@link NewMessage#cancelledKey()}. A commit that removes a process with
+ * {@linkplain RequestKeys#prefixOf(String) requests} adds their
+ * {@link RequestCancellation}. A {@linkplain NewMessage#isCallReply() reply to a call} is
+ * added as a handled message, whose key and body are retained until its due time.
  *
  * @since 0.1.0
  */
@@ -63,12 +71,10 @@ public interface MessageStore {
 	 * same round trip.
 	 * @param hub the hub id
 	 * @param commits the commits
-	 * @param reader the reader, which the default implementation ignores
+	 * @param reader the reader, which a store may ignore
 	 * @return for each commit, whether it is now durable
 	 */
-	default List<Boolean> save(String hub, List<StateCommit> commits, CommitReader reader) {
-		return save(hub, commits);
-	}
+	List<Boolean> save(String hub, List<StateCommit> commits, CommitReader reader);
 
 	/**
 	 * Read the oldest waiting messages of the given processes.
@@ -121,28 +127,23 @@ public interface MessageStore {
 
 	/**
 	 * Return the {@linkplain #recipients recipients} with the id of their first message.
-	 * The ids are unknown by default, and matter only to a store that implements
-	 * {@link WorkflowMessageStore#settledId}.
+	 * A store whose {@link #settledId} is always 0 may return 0 for these ids.
 	 * @param hub the hub id
 	 * @param after the process id to begin after, or an empty string for the first page
 	 * @param limit the maximum number of messages to examine
 	 * @return one entry for each process
 	 */
-	default Slice<QueueHead> heads(String hub, String after, int limit) {
-		Slice<String> ids = recipients(hub, after, limit);
-		return new Slice<>(ids.items().stream().map((id) -> new QueueHead(id, 0)).toList(), ids.more());
-	}
+	Slice<QueueHead> heads(String hub, String after, int limit);
 
 	/**
 	 * Return whether both {@link #release} and {@link #recipients} are certain to find
-	 * nothing. Implement this method only if it is cheaper than those two.
+	 * nothing. A store that cannot tell more cheaply than those two returns
+	 * {@code false}.
 	 * @param hub the hub id
 	 * @param now the current time
-	 * @return whether the hub can skip a poll, by default {@code false}
+	 * @return whether the hub can skip a poll
 	 */
-	default boolean isIdle(String hub, Instant now) {
-		return false;
-	}
+	boolean isIdle(String hub, Instant now);
 
 	/**
 	 * List the messages of one process in the order of their ids.
@@ -179,18 +180,15 @@ public interface MessageStore {
 	Optional<String> repeat(String hub, long id);
 
 	/**
-	 * {@linkplain #repeat Redrive} several messages, preferably in one commit that skips
-	 * those which have left the given status. The default implementation redrives one
-	 * message after the other.
+	 * {@linkplain #repeat Redrive} several messages, in one commit that skips those which
+	 * have left the given status.
 	 * @param hub the hub id
 	 * @param status the status with which the messages have just been listed,
 	 * {@code FAILED} or {@code DELAYED}
 	 * @param ids a few hundred distinct message ids at most
 	 * @return the ids of the redriven messages
 	 */
-	default Set<Long> repeatAll(String hub, MessageStatus status, List<Long> ids) {
-		return ids.stream().filter((id) -> repeat(hub, id).isPresent()).collect(Collectors.toSet());
-	}
+	Set<Long> repeatAll(String hub, MessageStatus status, List<Long> ids);
 
 	/**
 	 * Delete a message that has not been handled.
@@ -199,6 +197,232 @@ public interface MessageStore {
 	 * @return whether there was such a message
 	 */
 	boolean drop(String hub, long id);
+
+	/**
+	 * Remove messages and add their outcomes in one commit. An entry is skipped if its
+	 * message has been handled or deleted, or if its epoch does not match. A message
+	 * therefore has at most one outcome, even if this method is retried or called on
+	 * several nodes at once.
+	 * @param hub the hub id
+	 * @param messages the messages
+	 * @return for each message, whether this call has completed it
+	 */
+	List<Boolean> complete(String hub, List<CompletedMessage> messages);
+
+	/**
+	 * {@linkplain #complete(String, List) Complete messages}, and optionally read
+	 * messages in the same round trip.
+	 * @param hub the hub id
+	 * @param messages the messages
+	 * @param reader the reader, which a store may ignore
+	 * @return for each message, whether this call has completed it
+	 */
+	List<Boolean> complete(String hub, List<CompletedMessage> messages, CommitReader reader);
+
+	/**
+	 * Atomically replace a waiting message with one that has failed permanently. Has no
+	 * effect if there is no such waiting message.
+	 * @param hub the hub id
+	 * @param id the id of the message, which the dead letter keeps
+	 * @param message the recipient, the key, the name and the body of the dead letter
+	 * @param attempts the number of failed attempts
+	 * @param error a description of the exception, with at most 4,000 characters
+	 */
+	void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts, String error);
+
+	/**
+	 * {@linkplain #complete Replace} dead letters with their outcomes, in one commit that
+	 * skips those which have been redriven in the meantime.
+	 * @param hub the hub id
+	 * @param ids a few hundred distinct ids at most, of dead letters that have just been
+	 * listed
+	 * @param outcomes returns the outcome of a dead letter, if it needs one
+	 * @return the ids of the deleted messages
+	 */
+	Set<Long> dropDeadLetters(String hub, List<Long> ids, Function<StoredMessage, Optional<NewMessage>> outcomes);
+
+	/**
+	 * Read the waiting messages of one process in the order of their ids.
+	 * @param hub the hub id
+	 * @param processId the process id
+	 * @param after the message id to begin after
+	 * @param limit the maximum number of messages. A store may return fewer if they are
+	 * large
+	 * @return the messages
+	 */
+	Slice<StoredMessage> readAfter(String hub, String processId, long after, int limit);
+
+	/**
+	 * Read the waiting messages of several processes.
+	 * @param hub the hub id
+	 * @param reads at most one read for each process
+	 * @return the messages of each process that has any. If the messages are large, all
+	 * slices but one may be empty and report more messages
+	 */
+	Map<String, Slice<StoredMessage>> readAll(String hub, List<QueueRead> reads);
+
+	/**
+	 * Return an id up to which no further message can be added, because the transactions
+	 * that were assigned these ids have ended. Reads then skip the handled messages up to
+	 * this id, which a database retains while a backup holds a snapshot.
+	 * @param committedId the id of a message that has been committed recently
+	 * @return the id, or 0 if none is known
+	 */
+	long settledId(long committedId);
+
+	/**
+	 * Read a message that is waiting, delayed or failed.
+	 * @param hub the hub id
+	 * @param id the message id
+	 * @return the message, if there is one
+	 */
+	Optional<StoredMessage> find(String hub, long id);
+
+	/**
+	 * Read the bodies of those of the given messages that are waiting, delayed or failed,
+	 * so that operators can see their requesters.
+	 * @param hub the hub id
+	 * @param ids the distinct message ids
+	 * @param maxSize the size in bytes above which a body is omitted
+	 * @return the bodies by message id
+	 */
+	Map<Long, byte[]> findBodies(String hub, Collection<Long> ids, int maxSize);
+
+	/**
+	 * Return which of the given messages are waiting, delayed or failed. A node calls
+	 * this method every few seconds while it has unfinished messages in memory.
+	 * @param hub the hub id
+	 * @param ids any number of message ids
+	 * @return the ids of the messages that have been neither handled nor deleted
+	 */
+	Set<Long> findExisting(String hub, Collection<Long> ids);
+
+	/**
+	 * Find the delayed message with an idempotency key.
+	 * @param hub the hub id
+	 * @param key the key
+	 * @return the id of the message, if there is one
+	 */
+	Optional<Long> findDelayed(String hub, String key);
+
+	/**
+	 * Find the handled message whose idempotency key is retained, so that a cancellation
+	 * can {@linkplain HandledMessage delete it} together with the state of a process.
+	 * @param hub the hub id
+	 * @param key the key
+	 * @return the id of the message, if there is one
+	 */
+	Optional<Long> findHandled(String hub, String key);
+
+	/**
+	 * Delete the delayed message with an idempotency key. Also delete the key if its
+	 * message has been handled.
+	 * @param hub the hub id
+	 * @param key the key
+	 * @return whether there was a delayed message
+	 */
+	boolean cancel(String hub, String key);
+
+	/**
+	 * Mark a message as a replacement, without blocking. A commit that later adds this
+	 * instance, in any method of the store or its transactions, must not skip it as a
+	 * duplicate. Instead, the commit deletes the message or the retained key that is in
+	 * the way. The message may never be added, so keep only a weak reference to it. A
+	 * decorator that copies messages must call this method for the copy.
+	 * @param message a message with a key
+	 * @param replacement the callbacks, which do not refer to the message
+	 */
+	void prepareReplacement(NewMessage message, Replacement replacement);
+
+	/**
+	 * Admit attempts of requests, and {@linkplain RequestKeys#toBegun record} that in
+	 * their keys. A request is refused if it is not waiting, is locked, or is covered by
+	 * a {@linkplain RequestCancellation#prefixesFor stored cancellation}.
+	 * @param hub the hub id
+	 * @param ids the ids of messages that have {@link RequestKeys}
+	 * @return the ids of the admitted requests
+	 */
+	Set<Long> beginRequests(String hub, Collection<Long> ids);
+
+	/**
+	 * In one commit, {@linkplain #complete complete} some of the waiting, delayed and
+	 * failed messages that cancellations cover, and delete the cancellations that cover
+	 * none. The hub repeats the call for the rest.
+	 * @param hub the hub id
+	 * @param cancellations the cancellations
+	 * @param outcomes returns the outcome of a message, if it needs one. The key of that
+	 * message must not change until the commit
+	 * @return the ids of the completed messages
+	 */
+	Set<Long> cancelRequests(String hub, List<RequestCancellation> cancellations,
+			BiFunction<RequestCancellation, StoredMessage, Optional<NewMessage>> outcomes);
+
+	/**
+	 * Read the replies with the given keys. The result must include every committed reply
+	 * that has not been deleted, even an expired one.
+	 * @param hub the hub id
+	 * @param keys the distinct {@linkplain NewMessage#key() keys} of replies
+	 * @return the bodies by key
+	 */
+	Map<String, byte[]> findCallReplies(String hub, List<String> keys);
+
+	/**
+	 * Store whether a task is paused.
+	 * @param hub the hub id
+	 * @param task the name of the task
+	 * @param paused whether the task is paused
+	 */
+	void setTaskPaused(String hub, String task, boolean paused);
+
+	/**
+	 * Return those of the given tasks that are paused.
+	 * @param hub the hub id
+	 * @param tasks the names of the tasks
+	 * @return the names of the paused tasks
+	 */
+	Set<String> findPausedTasks(String hub, Set<String> tasks);
+
+	/**
+	 * Return the highest id of the messages of all hubs. After a crash, the hub records
+	 * the starts of messages up to this id with {@link #replaceErrors}.
+	 * @return the id, or a higher one that has already been assigned
+	 */
+	long lastMessageId();
+
+	/**
+	 * Return the last errors of those of the given messages that are waiting.
+	 * @param hub the hub id
+	 * @param ids the distinct message ids
+	 * @return the errors by message id, with an empty string for a message that has none
+	 */
+	Map<Long, String> findErrors(String hub, Collection<Long> ids);
+
+	/**
+	 * Replace the last errors of messages, without counting an attempt. Messages that are
+	 * not waiting are skipped.
+	 * @param hub the hub id
+	 * @param errors texts with at most 4,000 characters by message id. An empty string
+	 * removes the error
+	 */
+	void replaceErrors(String hub, Map<Long, String> errors);
+
+	/**
+	 * Replace the last error of a waiting message, but only if that error has an expected
+	 * text. The comparison and the change must be one atomic step.
+	 * @param hub the hub id
+	 * @param id the message id
+	 * @param expected the text that {@link #findErrors} has returned, which is not empty
+	 * @param error the new text, with 1 to 4,000 characters
+	 */
+	void compareAndSetError(String hub, long id, String expected, String error);
+
+	/**
+	 * Delete the idempotency keys of the messages that the given processes have handled,
+	 * including their replies to calls.
+	 * @param hub the hub id
+	 * @param processIds the process ids
+	 */
+	void forgetKeys(String hub, Collection<String> processIds);
 
 	/**
 	 * One page of a result.

@@ -21,8 +21,7 @@ public interface MessageTransaction {
 	 * Called when the transaction of a task has just begun, so that the store can detect
 	 * a rollback that precedes its first write.
 	 */
-	default void beginTask() {
-	}
+	void beginTask();
 
 	/**
 	 * Add a message as part of the transaction, unless its idempotency key already
@@ -34,37 +33,29 @@ public interface MessageTransaction {
 	CompletionStage<Boolean> add(String hub, NewMessage message);
 
 	/**
-	 * Remove a message and add its outcome as part of the transaction. Required only for
-	 * a {@link WorkflowMessageStore}.
+	 * Remove a message and add its outcome as part of the transaction.
 	 * @param hub the hub id
 	 * @param message the message
 	 * @return a stage that completes as {@link StoreTransaction#end()} does, or
 	 * {@code null} if the message has already been handled or deleted
 	 */
-	default @Nullable CompletionStage<Boolean> complete(String hub, CompletedMessage message) {
-		throw new UnsupportedOperationException("complete() is not implemented by " + getClass().getName());
-	}
+	@Nullable CompletionStage<Boolean> complete(String hub, CompletedMessage message);
 
 	/**
-	 * Delete a delayed message as part of the transaction. Required only for a
-	 * {@link WorkflowMessageStore}.
+	 * Delete a delayed message as part of the transaction.
 	 * @param hub the hub id
 	 * @param key the idempotency key of the message
 	 * @return whether there was such a message
-	 * @see WorkflowMessageStore#cancel
+	 * @see MessageStore#cancel
 	 */
-	default boolean cancel(String hub, String key) {
-		throw new UnsupportedOperationException("cancel() is not implemented by " + getClass().getName());
-	}
+	boolean cancel(String hub, String key);
 
 	/**
 	 * Run an action if the transaction is rolled back to a savepoint that was set before
-	 * this call. The default implementation does nothing, which suits a store without
-	 * savepoints.
+	 * this call.
 	 * @param action runs on the thread of the transaction, and does not use the store
 	 */
-	default void onSavepointRollback(Runnable action) {
-	}
+	void onSavepointRollback(Runnable action);
 
 	/**
 	 * Return the name of the transaction. For a declarative transaction, that is the name

@@ -68,7 +68,6 @@ public record NewMessage(String processId, @Nullable String key, String name, by
 	 * Return whether this is the reply to a call with an idempotency key. Such a message
 	 * is never delivered, and expires at its due time.
 	 * @return whether the message is stored as handled
-	 * @see WorkflowMessageStore#supportsCallReplies()
 	 */
 	public boolean isCallReply() {
 		return CALL_REPLY_NAME.equals(this.name);
@@ -77,7 +76,6 @@ public record NewMessage(String processId, @Nullable String key, String name, by
 	/**
 	 * Return the key of the timeout that this message makes obsolete.
 	 * @return the key, or {@code null} if this message cancels no timeout
-	 * @see WorkflowMessageStore#cancelsTimeouts()
 	 */
 	public @Nullable String cancelledKey() {
 		return (this.key != null && this.key.startsWith(OUTCOME_KEY_PREFIX))

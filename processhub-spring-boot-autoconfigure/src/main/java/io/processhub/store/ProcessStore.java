@@ -9,19 +9,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.directory.Slots;
-
 /**
  * Stores processes and their state, so that they survive even if no node is running.
- * Implementations must be thread-safe and may block. Any data store that supports
- * conditional updates is suitable.
+ * Implementations must be thread-safe and may block. The data store must be able to
+ * change several entries and their messages in one commit.
  * <p>
  * The epoch of an entry is the fencing token. A node that is about to run a process
  * raises the epoch and reads the state in one atomic step, after which no state can be
@@ -58,14 +56,10 @@ public interface ProcessStore {
 	/**
 	 * Replace the specs of processes whose metadata has been updated. An entry is left
 	 * unchanged if it was removed, belongs to another incarnation, or has a higher epoch.
-	 * <p>
-	 * The default implementation does nothing, so the new spec is stored only when a node
-	 * next {@linkplain #take takes} the process.
 	 * @param hub the hub id
 	 * @param processes the processes with their new specs; the node is ignored
 	 */
-	default void updateSpecs(String hub, List<StoredProcess> processes) {
-	}
+	void updateSpecs(String hub, List<StoredProcess> processes);
 
 	/**
 	 * Save the state of processes.
@@ -82,45 +76,26 @@ public interface ProcessStore {
 	 * before this call. When a handler has not changed the state, there is no save that
 	 * could be rejected, so the node uses this method to confirm that it still owns the
 	 * process before it replies.
-	 * <p>
-	 * The default implementation reads all {@linkplain #processes processes} in the slots
-	 * of the ids. Override it with a lookup by id.
 	 * @param hub the hub id
 	 * @param ids the process ids
 	 * @return the epochs by process id
 	 */
-	default Map<String, Long> runningEpochs(String hub, Collection<String> ids) {
-		Set<String> wanted = Set.copyOf(ids);
-		Map<String, Long> epochs = new HashMap<>();
-		for (int slot : ids.stream().mapToInt(Slots::of).distinct().toArray()) {
-			for (StoredProcess process : processes(hub, slot, slot)) {
-				if (wanted.contains(process.id())) {
-					epochs.put(process.id(), process.epoch());
-				}
-			}
-		}
-		return epochs;
-	}
+	Map<String, Long> runningEpochs(String hub, Collection<String> ids);
 
 	/**
 	 * Return the current transaction of the calling thread, if state can be saved in it.
 	 * The state is then committed atomically with the writes of the application.
 	 * @return the transaction, or {@code null} if there is none
 	 */
-	default @Nullable StoreTransaction transaction() {
-		return null;
-	}
+	@Nullable StoreTransaction transaction();
 
 	/**
 	 * Return whether the calling thread is within the scope of a transaction, even of one
 	 * in which state cannot be saved. The handler of a stored process does not run on
 	 * such a thread of its caller. Must not block.
-	 * @return whether the thread is within a transaction; by default, whether there is a
-	 * {@link #transaction()}
+	 * @return whether the thread is within a transaction
 	 */
-	default boolean isInTransaction() {
-		return transaction() != null;
-	}
+	boolean isInTransaction();
 
 	/**
 	 * Remove processes that have ended permanently. Their epochs are kept as tombstones
@@ -153,17 +128,11 @@ public interface ProcessStore {
 	/**
 	 * Return whether a process has an entry that was not removed, whether it is active or
 	 * passivated.
-	 * <p>
-	 * The default implementation needs several queries, and misses a process that is
-	 * passivated and activated again between them. Override it with a single lookup.
 	 * @param hub the hub id
 	 * @param id the process id
 	 * @return whether there is such an entry
 	 */
-	default boolean contains(String hub, String id) {
-		List<String> ids = List.of(id);
-		return !asleep(hub, ids).isEmpty() || !runningEpochs(hub, ids).isEmpty() || !asleep(hub, ids).isEmpty();
-	}
+	boolean contains(String hub, String id);
 
 	/**
 	 * Return passivated processes whose {@link SleepRequest#wakeAt()} has been reached.
@@ -215,9 +184,7 @@ public interface ProcessStore {
 	 * @param limit the maximum number of processes
 	 * @return the processes
 	 */
-	default List<ListedProcess> list(String hub, String prefix, String after, int limit) {
-		throw new UnsupportedOperationException("This store cannot list its processes");
-	}
+	List<ListedProcess> list(String hub, String prefix, String after, int limit);
 
 	/**
 	 * Read the state of a process without {@linkplain #take taking} ownership of it.
@@ -225,28 +192,38 @@ public interface ProcessStore {
 	 * @param id the process id
 	 * @return the state, or {@link StoredState#NONE} if there is no such process
 	 */
-	default StoredState state(String hub, String id) {
-		throw new UnsupportedOperationException(
-				"This store cannot read the state of a process: it does not implement state()");
-	}
+	StoredState state(String hub, String id);
 
 	/**
-	 * Read the committed {@linkplain #state state} of several processes. The default
-	 * implementation reads one process after the other.
+	 * Read the committed {@linkplain #state state} of several processes.
 	 * @param hub the hub id
 	 * @param ids a small number of distinct process ids
 	 * @return the state of each process that the store {@linkplain #contains contains}
 	 */
-	default Map<String, StoredState> states(String hub, List<String> ids) {
-		Map<String, StoredState> states = new HashMap<>();
-		for (String id : ids) {
-			StoredState state = state(hub, id);
-			if (state.state() != null || state.calls() != null || contains(hub, id)) {
-				states.put(id, state);
-			}
-		}
-		return states;
-	}
+	Map<String, StoredState> states(String hub, List<String> ids);
+
+	/**
+	 * Atomically {@linkplain #remove remove} those of the given processes that meet a
+	 * condition. If the calling thread has a {@linkplain #transaction() transaction}, the
+	 * removal is part of it.
+	 * @param hub the hub id
+	 * @param ids the process ids
+	 * @param condition receives each process that has not been removed yet, and whether
+	 * the process is passivated
+	 * @return the processes that this call has removed
+	 */
+	List<StoredProcess> removeIf(String hub, Collection<String> ids, BiPredicate<StoredProcess, Boolean> condition);
+
+	/**
+	 * Read the state of a process, and keep others from changing the state until the
+	 * transaction of the calling thread ends.
+	 * @param hub the hub id
+	 * @param id the process id
+	 * @return the state, or {@link StoredState#NONE} if there is no such process
+	 * @throws IllegalStateException if there is no {@linkplain #transaction()
+	 * transaction}
+	 */
+	StoredState lockState(String hub, String id);
 
 	/**
 	 * Return the store for durable messages. This method does not block.
@@ -254,28 +231,21 @@ public interface ProcessStore {
 	 * @throws UnsupportedOperationException if this store does not support durable
 	 * messages, with a message that explains how to enable them
 	 */
-	default MessageStore messages() {
-		throw new UnsupportedOperationException("The ProcessStore of the application does not implement messages()");
-	}
+	MessageStore messages();
 
 	/**
 	 * Return the store for journals, which also requires {@link #messages()}. This method
 	 * does not block.
-	 * @return the journal store, or {@code null} (the default) if journals are not
-	 * supported
+	 * @return the journal store, or {@code null} if journals are not supported
 	 */
-	default @Nullable JournalStore journal() {
-		return null;
-	}
+	@Nullable JournalStore journal();
 
 	/**
 	 * Return the clock of the database, which all nodes then follow for the due times of
 	 * messages and reminders. This method does not block, but reading the clock may. Each
 	 * hub reads the clock when it starts, and about twice a minute.
-	 * @return the clock, or {@code null} (the default) if each node uses its own
+	 * @return the clock, or {@code null} if each node uses its own
 	 */
-	default @Nullable InstantSource clock() {
-		return null;
-	}
+	@Nullable InstantSource clock();
 
 }

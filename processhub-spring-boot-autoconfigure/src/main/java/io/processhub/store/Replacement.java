@@ -10,7 +10,7 @@ package io.processhub.store;
  * blocks.
  *
  * @since 0.1.0
- * @see WorkflowMessageStore#prepareReplacement
+ * @see MessageStore#prepareReplacement
  */
 public interface Replacement {
 

@@ -25,15 +25,13 @@ public interface StoreTransaction {
 	 * rollback from this call on or, if this method is not called, from the first save
 	 * on.
 	 */
-	default void begin() {
-	}
+	void begin();
 
 	/**
 	 * Called before a save that is directly followed by the commit. Apart from the flush
 	 * of a persistence context, no application code can cause a rollback of that save.
 	 */
-	default void beforeLastSave() {
-	}
+	void beforeLastSave();
 
 	/**
 	 * Save state as part of the transaction.
@@ -44,15 +42,12 @@ public interface StoreTransaction {
 	boolean save(String hub, StateSave save);
 
 	/**
-	 * Save state and its message changes as part of the transaction. Required only if the
-	 * store supports {@link ProcessStore#messages() durable messages}.
+	 * Save state and its message changes as part of the transaction.
 	 * @param hub the hub id
 	 * @param commit the state and its message changes
 	 * @return {@code false} if the entry has another epoch, or was removed
 	 */
-	default boolean saveWithMessages(String hub, StateCommit commit) {
-		throw new UnsupportedOperationException("This store has no messages");
-	}
+	boolean saveWithMessages(String hub, StateCommit commit);
 
 	/**
 	 * Return a stage that reports whether the writes after this call were committed.

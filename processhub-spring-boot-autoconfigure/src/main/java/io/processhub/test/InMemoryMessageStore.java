@@ -28,25 +28,28 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
+import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.KeyedMessages;
 import io.processhub.store.MessageChange;
+import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
+import io.processhub.store.QueueHead;
+import io.processhub.store.QueueRead;
 import io.processhub.store.Replacement;
 import io.processhub.store.RequestCancellation;
 import io.processhub.store.RequestKeys;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
-import io.processhub.store.WorkflowMessageStore;
 
 /**
  * The durable messages of an {@link InMemoryProcessStore}. Code that needs the locks of
  * both stores must lock the process store first.
  */
-final class InMemoryMessageStore implements WorkflowMessageStore {
+final class InMemoryMessageStore implements MessageStore {
 
 	private final Map<String, NavigableMap<Long, Entry>> hubs = new HashMap<>();
 
@@ -258,7 +261,9 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public synchronized Set<Long> repeatAll(String hub, MessageStatus status, List<Long> ids) {
-		return WorkflowMessageStore.super.repeatAll(hub, status, withStatus(hub, status, ids));
+		return withStatus(hub, status, ids).stream()
+			.filter((id) -> repeat(hub, id).isPresent())
+			.collect(Collectors.toSet());
 	}
 
 	@Override
@@ -266,8 +271,14 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 			Function<StoredMessage, Optional<NewMessage>> outcomes) {
 		synchronized (this.processes) {
 			synchronized (this) {
-				return WorkflowMessageStore.super.dropDeadLetters(hub, withStatus(hub, MessageStatus.FAILED, ids),
-						outcomes);
+				return withStatus(hub, MessageStatus.FAILED, ids).stream()
+					.flatMap((id) -> find(hub, id).stream())
+					.filter((letter) -> complete(hub,
+							List.of(new CompletedMessage(new HandledMessage(letter.id(), null),
+									outcomes.apply(letter).orElse(null), "", 0)))
+						.getFirst())
+					.map(StoredMessage::id)
+					.collect(Collectors.toSet());
 			}
 		}
 	}
@@ -351,16 +362,6 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
-	public boolean cancelsTimeouts() {
-		return true;
-	}
-
-	@Override
-	public boolean supportsRequestOptions() {
-		return true;
-	}
-
-	@Override
 	public synchronized Set<Long> beginRequests(String hub, Collection<Long> ids) {
 		List<RequestCancellation> cancellations = find(hub, MessageStatus.WAITING,
 				RequestCancellation.RECIPIENT::equals)
@@ -404,11 +405,6 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
-	public boolean supportsCallReplies() {
-		return true;
-	}
-
-	@Override
 	public synchronized Map<String, byte[]> findCallReplies(String hub, List<String> keys) {
 		return entries(hub).values()
 			.stream()
@@ -418,7 +414,7 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
-	public synchronized boolean setTaskPaused(String hub, String task, boolean paused) {
+	public synchronized void setTaskPaused(String hub, String task, boolean paused) {
 		Set<String> tasks = this.pausedTasks.computeIfAbsent(hub, (key) -> new HashSet<>());
 		if (paused) {
 			tasks.add(task);
@@ -426,7 +422,6 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 		else {
 			tasks.remove(task);
 		}
-		return true;
 	}
 
 	@Override
@@ -466,7 +461,9 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public synchronized void compareAndSetError(String hub, long id, String expected, String error) {
-		WorkflowMessageStore.super.compareAndSetError(hub, id, expected, error);
+		if (expected.equals(findErrors(hub, List.of(id)).get(id))) {
+			replaceErrors(hub, Map.of(id, error));
+		}
 	}
 
 	@Override
@@ -583,6 +580,52 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 					this.message.sentAt(), this.dueAt, this.attempts, this.error);
 		}
 
+	}
+
+	@Override
+	public List<Boolean> save(String hub, List<StateCommit> commits, CommitReader reader) {
+		return save(hub, commits);
+	}
+
+	@Override
+	public List<Boolean> complete(String hub, List<CompletedMessage> messages, CommitReader reader) {
+		return complete(hub, messages);
+	}
+
+	@Override
+	public Slice<QueueHead> heads(String hub, String after, int limit) {
+		Slice<String> ids = recipients(hub, after, limit);
+		return new Slice<>(ids.items().stream().map((id) -> new QueueHead(id, 0)).toList(), ids.more());
+	}
+
+	@Override
+	public boolean isIdle(String hub, Instant now) {
+		return false;
+	}
+
+	@Override
+	public Map<String, Slice<StoredMessage>> readAll(String hub, List<QueueRead> reads) {
+		Map<String, Slice<StoredMessage>> queues = new HashMap<>();
+		for (QueueRead read : reads) {
+			Slice<StoredMessage> queue = readAfter(hub, read.processId(), read.after(), read.limit());
+			if (queue.more() || !queue.items().isEmpty()) {
+				queues.put(read.processId(), queue);
+			}
+		}
+		return queues;
+	}
+
+	@Override
+	public Map<Long, byte[]> findBodies(String hub, Collection<Long> ids, int maxSize) {
+		return ids.stream()
+			.flatMap((id) -> find(hub, id).stream())
+			.filter((message) -> message.body().length <= maxSize)
+			.collect(Collectors.toMap(StoredMessage::id, StoredMessage::body));
+	}
+
+	@Override
+	public Set<Long> findExisting(String hub, Collection<Long> ids) {
+		return ids.stream().filter((id) -> find(hub, id).isPresent()).collect(Collectors.toSet());
 	}
 
 }

@@ -35,7 +35,6 @@ import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
-import io.processhub.store.WorkflowProcessStore;
 
 /**
  * In-memory {@link ProcessStore} for tests, in which the state of processes survives the
@@ -43,7 +42,7 @@ import io.processhub.store.WorkflowProcessStore;
  *
  * @since 0.1.0
  */
-public class InMemoryProcessStore implements WorkflowProcessStore {
+public class InMemoryProcessStore implements ProcessStore {
 
 	private final Map<String, Map<String, Entry>> hubs = new HashMap<>();
 
@@ -256,7 +255,8 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 
 	@Override
 	public synchronized boolean contains(String hub, String id) {
-		return WorkflowProcessStore.super.contains(hub, id);
+		List<String> ids = List.of(id);
+		return !asleep(hub, ids).isEmpty() || !runningEpochs(hub, ids).isEmpty();
 	}
 
 	@Override
@@ -471,6 +471,23 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 
 	Instant now() {
 		return this.clock.instant();
+	}
+
+	@Override
+	public Map<String, StoredState> states(String hub, List<String> ids) {
+		Map<String, StoredState> states = new HashMap<>();
+		for (String id : ids) {
+			StoredState state = state(hub, id);
+			if (state.state() != null || state.calls() != null || contains(hub, id)) {
+				states.put(id, state);
+			}
+		}
+		return states;
+	}
+
+	@Override
+	public @Nullable InstantSource clock() {
+		return null;
 	}
 
 }

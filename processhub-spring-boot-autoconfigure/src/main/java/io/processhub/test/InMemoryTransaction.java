@@ -152,4 +152,16 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 		});
 	}
 
+	@Override
+	public void begin() {
+	}
+
+	@Override
+	public void beforeLastSave() {
+	}
+
+	@Override
+	public void beginTask() {
+	}
+
 }

@@ -38,7 +38,6 @@ import io.processhub.autoconfigure.ProcessHubAutoConfiguration;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.process.RequestFailure;
 import io.processhub.store.ProcessStore;
-import io.processhub.store.WorkflowProcessStore;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.RedeliveryPolicy;
 import io.processhub.test.InMemoryProcessStore;
@@ -55,7 +54,7 @@ import static org.mockito.Mockito.mock;
 class FormerNamesTests {
 
 	// With a plain InMemoryProcessStore, the test kit repeats its ids after a restart
-	private final WorkflowProcessStore store = mock(WorkflowProcessStore.class,
+	private final ProcessStore store = mock(ProcessStore.class,
 			AdditionalAnswers.delegatesTo(new InMemoryProcessStore()));
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()

@@ -46,12 +46,9 @@ import io.processhub.store.StoredProcess;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
-import io.processhub.store.WorkflowMessageStore;
-import io.processhub.store.WorkflowProcessStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * What a {@link ProcessStore} must do that also has durable messages and lists its
@@ -70,8 +67,8 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void pauseOfATaskIsKeptUntilItEnds() {
-		WorkflowMessageStore store = optional(messages(), WorkflowMessageStore.class);
-		assumeSupported(store, store.setTaskPaused(this.hub, "a", true), "setTaskPaused");
+		MessageStore store = messages();
+		store.setTaskPaused(this.hub, "a", true);
 		store.setTaskPaused(this.hub, "a", true);
 		store.setTaskPaused("other-" + this.hub, "b", true);
 		store.release(this.hub, NOW, 10);
@@ -93,7 +90,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void batchOfDeadLettersIsReplacedWithOutcomesOnce() {
-		WorkflowMessageStore store = optional(messages(), WorkflowMessageStore.class);
+		MessageStore store = messages();
 		String large = "x".repeat(750_000);
 		List<Long> ids = addDeadLetters(large, large, large, "small", "plain");
 		Function<StoredMessage, Optional<NewMessage>> outcomes = (letter) -> Optional
@@ -107,11 +104,10 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void batchSparesADeadLetterThatHasBeenRedriven() {
-		WorkflowMessageStore store = optional(messages(), WorkflowMessageStore.class);
+		MessageStore store = messages();
 		List<Long> ids = addDeadLetters("x");
 		store.repeat(this.hub, ids.get(0));
-		assumeSupported(store, store.dropDeadLetters(this.hub, ids, (letter) -> Optional.empty()).isEmpty(),
-				"dropDeadLetters");
+		assertThat(store.dropDeadLetters(this.hub, ids, (letter) -> Optional.empty())).isEmpty();
 		assertThat(texts(waiting("a"))).containsExactly("x");
 	}
 
@@ -127,7 +123,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void cancellationRefusesAndReplacesOnlyEarlierRequests() {
-		WorkflowMessageStore store = withRequestOptions();
+		MessageStore store = messages();
 		String prefix = RequestKeys.prefixOf("requester", "step");
 		add(keyed(prefix + "x", "begun"), keyed(prefix + "y", "waiting"));
 		List<Long> earlier = waiting("a").stream().map(StoredMessage::id).toList();
@@ -147,7 +143,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void removalOfAProcessCancelsItsRequests() {
-		WorkflowMessageStore store = withRequestOptions();
+		MessageStore store = messages();
 		for (String id : List.of("running", "passivated", "expired", "successor")) {
 			takeUnder(10, id);
 			add(keyed(RequestKeys.prefixOf(id, "step") + "x", id));
@@ -156,20 +152,13 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 				List.of(new RemoveRequest("running", 1, 0, 0), new RemoveRequest("successor", 2, 0, 0)));
 		store().sleep(this.hub, List.of(new SleepRequest("passivated", 10, null)));
 		store().removeAsleep(this.hub, List.of("passivated", "successor"));
-		optional(store(), WorkflowProcessStore.class).removeIf(this.hub, List.of("expired"),
-				(process, passivated) -> true);
+		store().removeIf(this.hub, List.of("expired"), (process, passivated) -> true);
 		assertThat(store.beginRequests(this.hub, waiting("a").stream().map(StoredMessage::id).toList())).hasSize(1);
 		applyCancellations(store);
 		assertThat(texts(waiting("a"))).containsExactly("successor");
 	}
 
-	private WorkflowMessageStore withRequestOptions() {
-		WorkflowMessageStore store = optional(messages(), WorkflowMessageStore.class);
-		assumeSupported(store, store.supportsRequestOptions(), "supportsRequestOptions");
-		return store;
-	}
-
-	private int applyCancellations(WorkflowMessageStore store) {
+	private int applyCancellations(MessageStore store) {
 		List<RequestCancellation> cancellations = waiting(RequestCancellation.RECIPIENT).stream()
 			.map((message) -> RequestCancellation.of(message.id(), message.body()))
 			.toList();
@@ -185,10 +174,10 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void errorIsSetOnlyIfAWaitingMessageHasTheExpectedOne() {
-		WorkflowMessageStore store = optional(messages(), WorkflowMessageStore.class);
+		MessageStore store = messages();
 		add(message("a", "1"));
 		long id = waiting("a").get(0).id();
-		assumeSupported(store, store.lastMessageId() != 0, "lastMessageId");
+		assertThat(store.lastMessageId()).isPositive();
 		store.replaceErrors(this.hub, Map.of(id, "started"));
 		store.compareAndSetError(this.hub, id, "Started", "probed");
 		assertThat(store.findErrors(this.hub, List.of(id))).isEqualTo(Map.of(id, "started"));
@@ -202,10 +191,10 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void errorIsReplacedOnlyWhileAMessageIsWaiting() {
-		WorkflowMessageStore store = optional(messages(), WorkflowMessageStore.class);
+		MessageStore store = messages();
 		add(message("a", "1"));
 		long id = waiting("a").get(0).id();
-		assumeSupported(store, store.lastMessageId() != 0, "lastMessageId");
+		assertThat(store.lastMessageId()).isPositive();
 		assertThat(store.lastMessageId()).isGreaterThanOrEqualTo(id);
 		assertThat(store.findErrors(this.hub, List.of(id, id + 1))).isEqualTo(Map.of(id, ""));
 		store.replaceErrors(this.hub, Map.of(id, "started", -1L, ""));
@@ -349,8 +338,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void callReplyIsNeverDeliveredAndStaysUntilItsErasureOrExpiry() {
-		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
-		assumeSupported(workflows, workflows.supportsCallReplies(), "supportsCallReplies");
+		MessageStore workflows = messages();
 		Stream.of("a", "b")
 			.forEach((id) -> add(
 					new NewMessage(id, id, NewMessage.CALL_REPLY_NAME, bytes(id), NOW, NOW.plusSeconds(1))));
@@ -365,7 +353,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void messageHasOneOutcomeAndOnlyFromItsOwner() {
-		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		MessageStore workflows = messages();
 		takeUnder(10, "a");
 		add(keyed("k", "request"));
 		HandledMessage request = new HandledMessage(waiting("a").get(0).id(), NOW);
@@ -390,7 +378,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void repeatedCompletionAddsNoSecondOutcome() {
-		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		MessageStore workflows = messages();
 		add(keyed("k", "1"), message("a", "2"));
 		List<CompletedMessage> both = waiting("a").stream()
 			.map((each) -> new CompletedMessage(new HandledMessage(each.id(), (each.key() != null) ? NOW : null),
@@ -404,7 +392,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void eachReadOfABatchHasItsOwnStartAndLimit() {
-		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		MessageStore workflows = messages();
 		add(message("a", "1"), message("a", "2"), message("b", "3"), message("b", "4"));
 		List<QueueRead> reads = Stream
 			.concat(IntStream.range(0, 40).mapToObj((i) -> new QueueRead("empty" + i, 0, 1)),
@@ -418,7 +406,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void waitingMessageIsReplacedWithADeadLetterOnce() {
-		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		MessageStore workflows = messages();
 		add(message("a", "failure"));
 		long id = waiting("a").get(0).id();
 		Stream.of("b", "c")
@@ -432,7 +420,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void onlyDelayedMessagesAreCancelled() {
-		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		MessageStore workflows = messages();
 		add(keyed("k", "1"), message("a", "2"), message("a", "3"));
 		long id = waiting("a").get(0).id();
 		assertThat(texts(workflows.readAfter(this.hub, "a", id, 1).items())).containsExactly("2");
@@ -446,11 +434,11 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void cancellationFreesARetainedKey() {
-		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		MessageStore workflows = messages();
 		add(keyed("k", "1"));
 		assertThat(workflows.findHandled(this.hub, "k")).isEmpty();
 		workflows.remove(this.hub, List.of(new HandledMessage(waiting("a").get(0).id(), NOW)));
-		assumeSupported(workflows, workflows.findHandled(this.hub, "k").isPresent(), "findHandled");
+		assertThat(workflows.findHandled(this.hub, "k")).isPresent();
 		assertThat(workflows.cancel(this.hub, "k")).isFalse();
 		add(keyed("k", "2"));
 		assertThat(texts(waiting("a"))).containsExactly("2");
@@ -459,8 +447,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1 })
 	void outcomeCancelsItsTimeoutUnlessTheTimeoutIsWaiting(int secondsOverdue) {
-		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
-		assumeSupported(workflows, workflows.cancelsTimeouts(), "cancelsTimeouts");
+		MessageStore workflows = messages();
 		takeUnder(10, "a");
 		Stream.of("1", "2", "3")
 			.forEach((id) -> add(new NewMessage("a", NewMessage.TIMEOUT_KEY_PREFIX + id, "Text", bytes("timeout " + id),
@@ -499,7 +486,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 
 	@Test
 	void processesAreRemovedOnACondition() {
-		WorkflowProcessStore workflows = optional(store(), WorkflowProcessStore.class);
+		ProcessStore workflows = store();
 		List<String> ids = List.of("a", "b");
 		ids.forEach((id) -> takeUnder(10, id));
 		workflows.sleep(this.hub, List.of(new SleepRequest("a", 10, null)));
@@ -508,23 +495,6 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		assertThat(workflows.removeIf(this.hub, ids, (process, passivated) -> true)).extracting(StoredProcess::id)
 			.containsExactly("b");
 		assertThat(workflows.list(this.hub, "", "", 10)).isEmpty();
-	}
-
-	private static <T> T optional(Object store, Class<T> extension) {
-		assumeTrue(extension.isInstance(store),
-				"The store does not implement the optional " + extension.getSimpleName());
-		return extension.cast(store);
-	}
-
-	/**
-	 * Skip the test if a custom store lacks an optional method. The stores of the library
-	 * must support all methods.
-	 */
-	private static void assumeSupported(WorkflowMessageStore store, boolean supported, String method) {
-		if (store.getClass().getName().startsWith("io.processhub.")) {
-			assertThat(supported).as("support for " + method).isTrue();
-		}
-		assumeTrue(supported, "The store does not implement the optional " + method);
 	}
 
 	private MessageStore messages() {

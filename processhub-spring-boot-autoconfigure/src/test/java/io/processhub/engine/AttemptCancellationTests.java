@@ -25,10 +25,10 @@ import io.processhub.StopOptions;
 import io.processhub.engine.messages.MessageDeletions;
 import io.processhub.process.TaskContext;
 import io.processhub.store.MessagePolicy;
+import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.UncertainCommitException;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
@@ -133,7 +133,7 @@ class AttemptCancellationTests {
 
 	@Test
 	void deletionThatOvertakesAReadPreventsTheStart() {
-		WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+		MessageStore store = this.cluster.spyOnMessages();
 		Member member = this.cluster.join("m1");
 		willAnswer((invocation) -> {
 			Slice<?> read = (Slice<?>) invocation.callRealMethod();
@@ -152,7 +152,7 @@ class AttemptCancellationTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void uncertainCommitIsRepeatedOnlyIfItWasRolledBack(boolean committed) {
-		WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+		MessageStore store = this.cluster.spyOnMessages();
 		Member member = this.cluster.join("m1");
 		willAnswer((invocation) -> {
 			if (committed) {
@@ -196,7 +196,7 @@ class AttemptCancellationTests {
 
 	@Test
 	void databaseOutageCancelsNoAttempt() {
-		WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+		MessageStore store = this.cluster.spyOnMessages();
 		send(this.cluster.join("m1"), QUEUE, "hang");
 		willThrow(new IllegalStateException("Unavailable")).given(store).findExisting(any(), any());
 		this.cluster.advance(Duration.ofSeconds(15));
@@ -216,7 +216,7 @@ class AttemptCancellationTests {
 
 	@Test
 	void erasureThatFailsAnnouncesTheMessagesThatItHasDeleted() {
-		WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+		MessageStore store = this.cluster.spyOnMessages();
 		Member member = this.cluster.join("m1");
 		send(member, QUEUE, "hang", "next");
 		willCallRealMethod().willThrow(new IllegalStateException("Unavailable")).given(store).drop(any(), anyLong());

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.annotation.Durability;
 import io.processhub.store.MessagePolicy;
-import io.processhub.store.WorkflowMessageStore;
+import io.processhub.store.MessageStore;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.OnDemand;
 
@@ -23,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.willAnswer;
-import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.BDDMockito.willThrow;
 
 /**
@@ -33,7 +32,7 @@ class KeyLookupTests {
 
 	private final TestCluster cluster = new TestCluster();
 
-	private final WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+	private final MessageStore store = this.cluster.spyOnMessages();
 
 	private final Member member;
 
@@ -66,12 +65,6 @@ class KeyLookupTests {
 			.findCallReplies(any(), any());
 		assertThatException().isThrownBy(() -> add("a")).withCauseInstanceOf(ProcessUnavailableException.class);
 		assertThat(add("a")).isEqualTo(1L);
-	}
-
-	@Test
-	void storeWithoutRepliesIsRefused() {
-		willReturn(false).given(this.store).supportsCallReplies();
-		assertThatException().isThrownBy(() -> add("a")).withMessageContaining("must implement supportsCallReplies()");
 	}
 
 	private Object add(String id) {

@@ -23,7 +23,7 @@ import io.processhub.MessageStatus;
 import io.processhub.SendOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.store.MessagePolicy;
-import io.processhub.store.WorkflowMessageStore;
+import io.processhub.store.MessageStore;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
@@ -94,7 +94,7 @@ class LostMessageRunTests {
 
 	@Test
 	void failoverOfManyProcessesSharesRoundTripsAndEndsSoon() {
-		WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+		MessageStore store = this.cluster.spyOnMessages();
 		restart();
 		IntStream.range(0, 100).forEach((i) -> send("p" + i, "first" + i, "second" + i));
 		advance(1);
@@ -131,7 +131,7 @@ class LostMessageRunTests {
 
 	@Test
 	void messageGetsItsLastRunIfAnotherNodeRevertsTheStartThatIsAboutToBeProbed() {
-		WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+		MessageStore store = this.cluster.spyOnMessages();
 		restart();
 		send("p1", "innocent");
 		advance(1);

@@ -17,17 +17,15 @@ import io.processhub.process.ProcessContext;
 import io.processhub.process.RequestOptions;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.store.MessagePolicy;
-import io.processhub.store.WorkflowMessageStore;
+import io.processhub.store.MessageStore;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageHandlers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.willAnswer;
-import static org.mockito.BDDMockito.willReturn;
 
 /**
  * Tests requests with options against a failing store, and a store without support for
@@ -41,7 +39,7 @@ class RequestAdmissionTests {
 
 	private final List<Object> handled = new ArrayList<>();
 
-	private WorkflowMessageStore store;
+	private MessageStore store;
 
 	private Member member;
 
@@ -55,7 +53,7 @@ class RequestAdmissionTests {
 			.withDurability(Durability.STORE)
 			.withJsonSerializer(new JsonStateSerializer(codec, Object.class, Object.class))
 			.withOnDemand(new OnDemand("clerk*", Duration.ofMinutes(5)));
-		this.store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+		this.store = this.cluster.spyOnMessages();
 		this.member = this.cluster.join("m1");
 	}
 
@@ -68,12 +66,6 @@ class RequestAdmissionTests {
 		request();
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(this.handled).containsExactly("named", "plain");
-	}
-
-	@Test
-	void optionsAreRefusedIfTheStoreCannotCancel() {
-		willReturn(false).given(this.store).supportsRequestOptions();
-		assertThatThrownBy(this::request).hasMessageContaining("supportsRequestOptions()");
 	}
 
 	private void request() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import io.processhub.diagnostics.ReportJson;
 import io.processhub.diagnostics.TaskOverview;
 import io.processhub.engine.protocol.MessageKind;
-import io.processhub.store.WorkflowMessageStore;
+import io.processhub.store.MessageStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -28,7 +28,7 @@ import static org.mockito.BDDMockito.willThrow;
  */
 class TaskOverviewTests extends AbstractTaskQueueTests {
 
-	private final WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+	private final MessageStore store = this.cluster.spyOnMessages();
 
 	private final Member first = join("first");
 

@@ -17,10 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.processhub.SendOptions;
 import io.processhub.store.MessagePolicy;
+import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.QueueHead;
 import io.processhub.store.QueueRead;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.HandlerMethod;
@@ -45,7 +45,7 @@ class TaskReadTests {
 
 	private final List<List<QueueRead>> queries = new ArrayList<>();
 
-	private final WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+	private final MessageStore store = this.cluster.spyOnMessages();
 
 	@BeforeEach
 	void declareTask() {

@@ -46,7 +46,6 @@ import io.processhub.store.StoredState;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
 import io.processhub.store.UncertainCommitException;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.test.InMemoryProcessStore;
 import io.processhub.testing.RowLocks;
 
@@ -196,8 +195,8 @@ class SimulatedStore extends InMemoryProcessStore {
 	/**
 	 * Return the messages, without failures.
 	 */
-	WorkflowMessageStore reliableMessages() {
-		return (WorkflowMessageStore) super.messages();
+	MessageStore reliableMessages() {
+		return super.messages();
 	}
 
 	/**
@@ -218,14 +217,13 @@ class SimulatedStore extends InMemoryProcessStore {
 
 	@Override
 	public MessageStore messages() {
-		return (MessageStore) Proxy.newProxyInstance(getClass().getClassLoader(),
-				new Class<?>[] { WorkflowMessageStore.class }, (proxy, method, arguments) -> {
+		return (MessageStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { MessageStore.class },
+				(proxy, method, arguments) -> {
 					Supplier<Object> request = () -> ReflectionUtils.invokeMethod(method, reliableMessages(),
 							arguments);
 					return switch (method.getName()) {
 						case "transaction" -> null;
-						case "cancelsTimeouts", "supportsCallReplies", "prepareReplacement", "supportsRequestOptions" ->
-							request.get();
+						case "prepareReplacement" -> request.get();
 						case "beginRequests" -> maybe(() -> beginRequests(listOf(Long.class, arguments[1])));
 						case "add" -> addMaybe(request);
 						case "save" -> withReads(arguments, () -> commit(listOf(StateCommit.class, arguments[1])));

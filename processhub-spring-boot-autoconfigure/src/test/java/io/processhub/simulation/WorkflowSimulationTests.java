@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.RequestCancellation;
 import io.processhub.store.StateCommit;
-import io.processhub.store.WorkflowMessageStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -90,7 +90,7 @@ class WorkflowSimulationTests {
 	}
 
 	private static void assertAdmissionBugIsFound(String symptom,
-			BiFunction<WorkflowMessageStore, List<Long>, Set<Long>> admission) {
+			BiFunction<MessageStore, List<Long>, Set<Long>> admission) {
 		SimulationPlan plan = new CancellationsPlan() {
 
 			@Override

@@ -20,9 +20,8 @@ import io.processhub.store.EntryLockedException;
 import io.processhub.store.JournalStore;
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
+import io.processhub.store.ProcessStore;
 import io.processhub.store.StateCommit;
-import io.processhub.store.WorkflowMessageStore;
-import io.processhub.store.WorkflowProcessStore;
 
 /**
  * The row locks of an in-memory store, as an open transaction holds them in a database. A
@@ -79,8 +78,8 @@ public final class RowLocks {
 	/**
 	 * Return a view of a store whose writes respect these locks.
 	 */
-	public WorkflowProcessStore guard(WorkflowProcessStore store) {
-		return guard(WorkflowProcessStore.class, store);
+	public ProcessStore guard(ProcessStore store) {
+		return guard(ProcessStore.class, store);
 	}
 
 	private <T> T guard(Class<T> type, Object target) {
@@ -104,7 +103,7 @@ public final class RowLocks {
 				if (result instanceof JournalStore) {
 					return guard(JournalStore.class, result);
 				}
-				return (result instanceof WorkflowMessageStore) ? guard(WorkflowMessageStore.class, result) : result;
+				return (result instanceof MessageStore) ? guard(MessageStore.class, result) : result;
 			}));
 	}
 

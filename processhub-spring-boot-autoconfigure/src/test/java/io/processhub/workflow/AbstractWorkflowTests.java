@@ -29,7 +29,6 @@ import io.processhub.StoredQuery;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.StateProjection;
 import io.processhub.store.ProcessStore;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTest;
 import io.processhub.test.ProcessHubTester;
@@ -110,8 +109,7 @@ abstract class AbstractWorkflowTests {
 	 * Record that the only message has lost all its runs, and let a node crash.
 	 */
 	void loseAllRuns(ProcessStore store) {
-		((WorkflowMessageStore) store.messages()).replaceErrors("default",
-				Map.of(messages().get(0).id(), "Starts without a result: 3"));
+		store.messages().replaceErrors("default", Map.of(messages().get(0).id(), "Starts without a result: 3"));
 		this.tester.startNode("crashing").kill();
 	}
 

@@ -25,9 +25,9 @@ import io.processhub.StopOptions;
 import io.processhub.state.OpenRequest;
 import io.processhub.state.OpenRequests;
 import io.processhub.state.SnapshotFormat;
+import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.workflow.Clerk.Work;
 
 import static io.processhub.workflow.Steps.throwing;
@@ -176,7 +176,7 @@ class RequestOutcomeTests extends AbstractWorkflowTests {
 
 	private void requestAsIfWithoutFailureHandler() {
 		request("missing", "a");
-		WorkflowMessageStore rows = (WorkflowMessageStore) this.store.messages();
+		MessageStore rows = this.store.messages();
 		MessageInfo request = messages().get(0);
 		String body = new String(rows.find(this.hub.hubId(), request.id()).orElseThrow().body(),
 				StandardCharsets.UTF_8);

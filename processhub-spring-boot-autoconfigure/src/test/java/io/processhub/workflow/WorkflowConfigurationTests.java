@@ -5,7 +5,6 @@
 
 package io.processhub.workflow;
 
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -25,7 +24,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.Async;
-import org.springframework.util.ReflectionUtils;
 
 import io.processhub.MessageQuery;
 import io.processhub.MessageStatus;
@@ -44,7 +42,6 @@ import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.context.HubConfigurationException;
 import io.processhub.process.RequestFailure;
 import io.processhub.process.StateProjection;
-import io.processhub.store.MessageStore;
 import io.processhub.store.ProcessStore;
 import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ProcessHubTestAutoConfiguration;
@@ -54,7 +51,6 @@ import io.processhub.workflow.Clerk.Work;
 import io.processhub.workflow.Jobs.Job;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -124,22 +120,6 @@ class WorkflowConfigurationTests {
 	}
 
 	@Test
-	void storeWithTheReleasedInterfacesKeepsItsMessagesAndRefusesWorkflows() {
-		ApplicationContextRunner released = this.runner.withBean(ProcessStore.class,
-				() -> only(ProcessStore.class, new InMemoryProcessStore()));
-		assertRefused(released.withUserConfiguration(Requester.class), "makes requests");
-		assertRefused(released.withUserConfiguration(Expiring.class), "'expireAfter'");
-		released.withUserConfiguration(Clerk.Plain.class).run((context) -> {
-			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
-			hub.send("plain-1", new Work("a"), SendOptions.durable()).join();
-			await().until(() -> hub.messages(MessageQuery.of(MessageStatus.WAITING)).join().items().isEmpty());
-			assertThat(context.getBean(Steps.class).runs("a")).hasSize(1);
-			assertThatIllegalStateException().isThrownBy(() -> hub.cancelMessage("k"))
-				.withMessageContaining("WorkflowMessageStore");
-		});
-	}
-
-	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void startupWarnsAboutMessagesWithoutAHandler(CapturedOutput output) {
 		ProcessStore store = new InMemoryProcessStore();
@@ -154,14 +134,6 @@ class WorkflowConfigurationTests {
 		application.run((context) -> await().untilAsserted(() -> assertThat(output)
 			.contains("such as Clerk.Read for process 'plain-1'", "no @HubTask with the name 'Jobs.Job'")
 			.doesNotContain("such as Clerk.Work")));
-	}
-
-	private static <T> T only(Class<T> type, Object target) {
-		return type
-			.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] { type }, (proxy, method, arguments) -> {
-				Object result = ReflectionUtils.invokeMethod(method, target, arguments);
-				return (result instanceof MessageStore) ? only(MessageStore.class, result) : result;
-			}));
 	}
 
 	private static void assertRefused(ApplicationContextRunner runner, String text) {

@@ -22,7 +22,6 @@ import io.processhub.MessageStatus;
 import io.processhub.diagnostics.Backlog;
 import io.processhub.diagnostics.TaskBacklog;
 import io.processhub.store.MessageStore;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.HubScheduler;
@@ -114,8 +113,8 @@ final class BacklogCounter {
 	 * Read which of the counted tasks are paused. Blocks.
 	 */
 	void readPauses(MessageStore store, String hub) {
-		if (!this.tasks.isEmpty() && store instanceof WorkflowMessageStore workflows) {
-			this.paused = workflows.findPausedTasks(hub, this.tasks.keySet());
+		if (!this.tasks.isEmpty()) {
+			this.paused = store.findPausedTasks(hub, this.tasks.keySet());
 		}
 	}
 

@@ -26,8 +26,7 @@ import io.processhub.store.Replacement;
  * Shares the progress of bulk operations, the requests to stop them, and the ids that
  * summaries have counted between nodes. The entries have the form of replies to calls,
  * which the store deletes when they expire. This node also keeps its own progress in
- * memory, in case the store has failed or does not support such replies. The methods
- * block.
+ * memory, in case the store has failed . The methods block.
  */
 final class BulkProgressStore implements Replacement {
 
@@ -78,7 +77,7 @@ final class BulkProgressStore implements Replacement {
 	 * Return the ids of the operations that may be active.
 	 */
 	List<String> findIndex() {
-		return (isShared() ? readShared(INDEX) : read(INDEX)).map((text) -> List.of(text.split(" "))).orElse(List.of());
+		return readShared(INDEX).map((text) -> List.of(text.split(" "))).orElse(List.of());
 	}
 
 	void saveIndex(List<String> ids, Instant now) {
@@ -136,17 +135,15 @@ final class BulkProgressStore implements Replacement {
 	}
 
 	private void share(String key, String text, Instant now, Duration retention) {
-		if (isShared()) {
-			NewMessage entry = new NewMessage(OWNER, key, NewMessage.CALL_REPLY_NAME,
-					text.getBytes(StandardCharsets.UTF_8), now, now.plus(retention));
-			this.table.workflows().prepareReplacement(entry, this);
-			this.table.workflows().add(this.hub, List.of(entry));
-		}
+		NewMessage entry = new NewMessage(OWNER, key, NewMessage.CALL_REPLY_NAME, text.getBytes(StandardCharsets.UTF_8),
+				now, now.plus(retention));
+		this.table.store().prepareReplacement(entry, this);
+		this.table.store().add(this.hub, List.of(entry));
 	}
 
 	private Optional<String> read(String key) {
 		synchronized (this.local) {
-			if (this.local.containsKey(key) || !isShared()) {
+			if (this.local.containsKey(key)) {
 				return Optional.ofNullable(this.local.get(key));
 			}
 		}
@@ -154,12 +151,8 @@ final class BulkProgressStore implements Replacement {
 	}
 
 	private Optional<String> readShared(String key) {
-		return Optional.ofNullable(this.table.workflows().findCallReplies(this.hub, List.of(key)).get(key))
+		return Optional.ofNullable(this.table.store().findCallReplies(this.hub, List.of(key)).get(key))
 			.map((body) -> new String(body, StandardCharsets.UTF_8));
-	}
-
-	private boolean isShared() {
-		return this.table.supportsWorkflows() && this.table.workflows().supportsCallReplies();
 	}
 
 	@Override

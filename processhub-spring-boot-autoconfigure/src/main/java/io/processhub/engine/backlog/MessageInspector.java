@@ -91,7 +91,7 @@ public final class MessageInspector {
 		Set<String> tasks = messages.stream()
 			.flatMap((row) -> Stream.ofNullable(TaskType.nameOf(row.processId())))
 			.collect(Collectors.toSet());
-		Set<String> paused = tasks.isEmpty() ? Set.of() : this.table.workflows().findPausedTasks(hub, tasks);
+		Set<String> paused = tasks.isEmpty() ? Set.of() : this.table.store().findPausedTasks(hub, tasks);
 		return messages.stream().map((row) -> {
 			Origin origin = origins.get(row.id());
 			return (origin != null) ? explain(row, origin, paused) : causeOf(row, paused).toReport(row, null);

@@ -113,7 +113,7 @@ final class RequestSearch {
 
 	private Cursor seek(Cursor from, Instant time) {
 		long low = from.after();
-		long high = this.table.workflows().lastMessageId();
+		long high = this.table.store().lastMessageId();
 		while (high - low > HEAD_SIZE) {
 			long middle = (low + high) >>> 1;
 			// Several rows are compared, because a long transaction gives an old message
@@ -151,7 +151,7 @@ final class RequestSearch {
 	}
 
 	private List<MessageInfo> list(Cursor cursor, int size) {
-		return this.table.workflows().listOf(this.hub, cursor.status(), cursor.processId(), cursor.after(), size);
+		return this.table.store().listOf(this.hub, cursor.status(), cursor.processId(), cursor.after(), size);
 	}
 
 	private record Cursor(String processId, MessageStatus status, long after) {

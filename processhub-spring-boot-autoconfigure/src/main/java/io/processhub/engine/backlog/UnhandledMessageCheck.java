@@ -52,18 +52,16 @@ public final class UnhandledMessageCheck {
 	}
 
 	public void start() {
-		if (this.messages.table().supportsWorkflows()) {
-			this.messages.table().query((store, hub) -> {
-				for (MessageStatus status : List.of(MessageStatus.WAITING, MessageStatus.DELAYED)) {
-					List<MessageInfo> sample = store.listAfter(hub, status, "", SAMPLE);
-					sample.forEach(this::check);
-					if (sample.size() == SAMPLE) {
-						store.listAfter(hub, status, TaskType.PREFIX, SAMPLE).forEach(this::check);
-					}
+		this.messages.table().query((store, hub) -> {
+			for (MessageStatus status : List.of(MessageStatus.WAITING, MessageStatus.DELAYED)) {
+				List<MessageInfo> sample = store.listAfter(hub, status, "", SAMPLE);
+				sample.forEach(this::check);
+				if (sample.size() == SAMPLE) {
+					store.listAfter(hub, status, TaskType.PREFIX, SAMPLE).forEach(this::check);
 				}
-				return true;
-			});
-		}
+			}
+			return true;
+		});
 	}
 
 	private void check(MessageInfo message) {
@@ -75,7 +73,7 @@ public final class UnhandledMessageCheck {
 		}
 		ProcessType type = this.context.types().get(typeName);
 		if (type != null) {
-			this.messages.table().workflows().find(this.context.hubId(), message.id()).ifPresent((stored) -> {
+			this.messages.table().store().find(this.context.hubId(), message.id()).ifPresent((stored) -> {
 				try {
 					new ReceivedMessage(this.messages, message.processId(), 0, stored, type.handlers()).payload();
 				}

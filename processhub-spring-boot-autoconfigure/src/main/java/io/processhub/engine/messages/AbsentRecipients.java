@@ -84,8 +84,7 @@ public final class AbsentRecipients {
 	 * Return whether a process may have made requests, which only stored processes can.
 	 */
 	boolean mayBeRequester(String id) {
-		return this.table.supportsWorkflows() && TaskType.nameOf(id) == null
-				&& this.context.types().values().stream().anyMatch(ProcessType::isStored);
+		return TaskType.nameOf(id) == null && this.context.types().values().stream().anyMatch(ProcessType::isStored);
 	}
 
 	/**

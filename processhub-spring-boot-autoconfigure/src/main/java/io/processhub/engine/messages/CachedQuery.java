@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
-import io.processhub.store.WorkflowMessageStore;
+import io.processhub.store.MessageStore;
 import io.processhub.time.Backoff;
 
 /**
@@ -37,12 +37,11 @@ public final class CachedQuery<T> {
 
 	private final MessageTable table;
 
-	private final Function<WorkflowMessageStore, T> query;
+	private final Function<MessageStore, T> query;
 
 	private final Runnable onChange;
 
-	public CachedQuery(HubContext context, MessageTable table, Function<WorkflowMessageStore, T> query,
-			Runnable onChange) {
+	public CachedQuery(HubContext context, MessageTable table, Function<MessageStore, T> query, Runnable onChange) {
 		this.context = context;
 		this.table = table;
 		this.query = query;
@@ -81,7 +80,7 @@ public final class CachedQuery<T> {
 			return CompletableFuture.completedStage(null);
 		}
 		long before = invalidations();
-		return this.table.query((store, hub) -> this.query.apply(this.table.workflows())).thenAcceptAsync((result) -> {
+		return this.table.query((store, hub) -> this.query.apply(this.table.store())).thenAcceptAsync((result) -> {
 			if (update(result, before)) {
 				this.onChange.run();
 			}

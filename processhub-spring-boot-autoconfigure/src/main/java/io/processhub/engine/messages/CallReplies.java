@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-import org.springframework.util.Assert;
-
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.engine.support.HubContext;
 import io.processhub.supervisor.KeyedCall;
@@ -46,11 +44,8 @@ public final class CallReplies {
 
 	/**
 	 * Return the entry for the key of a call.
-	 * @throws IllegalStateException if the store cannot keep replies
 	 */
 	public ReplyEntry entry(String processId, String key, Object message, HandlerMethod method) {
-		Assert.state(this.table.supportsWorkflows() && this.table.workflows().supportsCallReplies(),
-				"The store must implement supportsCallReplies() and findCallReplies() of WorkflowMessageStore");
 		return new CallReplyEntry(this.context, this.table, this.codec, this::read, processId,
 				new KeyedCall(key, message), method);
 	}
@@ -61,7 +56,7 @@ public final class CallReplies {
 
 	private CompletionStage<Map<String, byte[]>> query(List<String> keys) {
 		return this.table
-			.query((store, hub) -> this.table.workflows().findCallReplies(hub, keys.stream().distinct().toList()));
+			.query((store, hub) -> this.table.store().findCallReplies(hub, keys.stream().distinct().toList()));
 	}
 
 }

@@ -175,7 +175,7 @@ final class CallReplyEntry implements ReplyEntry {
 		NewMessage change = new NewMessage(this.processId, this.storeKey, NewMessage.CALL_REPLY_NAME, body, now,
 				now.plus(this.table.policy().keepKeys()));
 		if (replacing) {
-			this.table.workflows().prepareReplacement(change, REPLACEMENT);
+			this.table.store().prepareReplacement(change, REPLACEMENT);
 		}
 		return change;
 	}

@@ -33,9 +33,9 @@ import io.processhub.observation.HubObservation;
 import io.processhub.propagation.Propagation;
 import io.processhub.state.PendingMessage;
 import io.processhub.store.EntryLockedException;
+import io.processhub.store.MessageStore;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.supervisor.CallingProcesses;
 import io.processhub.supervisor.DurableDelivery.Content;
 import io.processhub.supervisor.HeldWrite;
@@ -172,7 +172,7 @@ public final class DurableSender {
 	 * which the calling thread would send a message.
 	 */
 	public CompletableFuture<Boolean> cancel(String key) {
-		WorkflowMessageStore messages = this.table.workflows();
+		MessageStore messages = this.table.store();
 		String hub = this.calls.hubId();
 		StoredSender process = this.calls.supervisor().callers().storedSender();
 		MessageTransaction transaction = joinTransaction(process);
@@ -201,7 +201,7 @@ public final class DurableSender {
 				: toFuture(afterEarlierWrites(key, () -> messages.findDelayed(hub, key).isPresent())).join());
 	}
 
-	private boolean cancelAlone(WorkflowMessageStore messages, String hub, String key) {
+	private boolean cancelAlone(MessageStore messages, String hub, String key) {
 		try {
 			return messages.cancel(hub, key);
 		}
@@ -220,7 +220,7 @@ public final class DurableSender {
 		return new CallFuture<Boolean>(this.calls).follow(result);
 	}
 
-	private boolean cancelWithState(StoredSender process, WorkflowMessageStore messages, String hub, String key) {
+	private boolean cancelWithState(StoredSender process, MessageStore messages, String hub, String key) {
 		boolean found = process.cancel(key, () -> messages.findDelayed(hub, key), () -> messages.findHandled(hub, key));
 		PendingMessage removal = process.pendingCancellation(key);
 		if (removal != null) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
-import io.processhub.store.WorkflowMessageStore;
+import io.processhub.store.MessageStore;
 import io.processhub.supervisor.definition.TaskType;
 
 /**
@@ -69,7 +69,7 @@ public final class LostRuns {
 		this.crashedAt = context.now();
 		this.records = new RunRecords(context, table);
 		this.gate = new SuspectGate(context, this::sinceCrash);
-		this.lastId = new CachedQuery<>(context, table, WorkflowMessageStore::lastMessageId, onReady);
+		this.lastId = new CachedQuery<>(context, table, MessageStore::lastMessageId, onReady);
 	}
 
 	public void clusterChanged(Cluster before, Cluster after) {
@@ -79,11 +79,9 @@ public final class LostRuns {
 	}
 
 	public void onPossibleCrash() {
-		if (this.table.supportsWorkflows()) {
-			this.crashedAt = this.context.now();
-			this.selectedByProcess.clear();
-			this.lastId.invalidate();
-		}
+		this.crashedAt = this.context.now();
+		this.selectedByProcess.clear();
+		this.lastId.invalidate();
 	}
 
 	/**
@@ -114,7 +112,7 @@ public final class LostRuns {
 	}
 
 	boolean mayHaveRun(String processId, long id, int inFlight, Duration startDelay) {
-		if (!this.table.supportsWorkflows() || id > Objects.requireNonNullElse(this.lastId.get(), Long.MAX_VALUE)) {
+		if (id > Objects.requireNonNullElse(this.lastId.get(), Long.MAX_VALUE)) {
 			return false;
 		}
 		return this.suspects.contains(id) || (sinceCrash().compareTo(WINDOW.plus(startDelay)) < 0

@@ -155,7 +155,7 @@ public final class MessageDeletions {
 	}
 
 	private void scheduleVerification() {
-		if (!this.timerSet && !this.tracked.isEmpty() && this.table.supportsWorkflows() && !this.table.isClosed()) {
+		if (!this.timerSet && !this.tracked.isEmpty() && !this.table.isClosed()) {
 			this.timerSet = true;
 			this.context.pollLater(VERIFICATION_INTERVAL, this.verification::trigger);
 		}
@@ -166,7 +166,7 @@ public final class MessageDeletions {
 		if (ids.isEmpty() || this.table.isClosed()) {
 			return CompletableFuture.completedStage(null);
 		}
-		return this.table.query((store, hub) -> this.table.workflows().findExisting(hub, ids))
+		return this.table.query((store, hub) -> this.table.store().findExisting(hub, ids))
 			// The next round repeats a failed query
 			.exceptionally((failure) -> Set.copyOf(ids))
 			.thenAccept((existing) -> onDeleted(ids.stream().filter((id) -> !existing.contains(id)).toList()));

@@ -31,13 +31,13 @@ public final class MessageOrigins {
 	 * Blocks.
 	 */
 	public static Map<Long, Origin> read(MessageTable table, String hub, List<MessageInfo> messages) {
-		if (messages.isEmpty() || !table.supportsWorkflows()) {
+		if (messages.isEmpty()) {
 			return Map.of();
 		}
 		List<Long> ids = messages.stream().map(MessageInfo::id).distinct().toList();
-		Map<Long, byte[]> bodies = new HashMap<>(table.workflows().findBodies(hub, ids, MAX_BATCHED_SIZE));
+		Map<Long, byte[]> bodies = new HashMap<>(table.store().findBodies(hub, ids, MAX_BATCHED_SIZE));
 		for (long id : ids.stream().filter((each) -> !bodies.containsKey(each)).limit(MAX_LARGE).toList()) {
-			table.workflows().find(hub, id).ifPresent((message) -> bodies.put(id, message.body()));
+			table.store().find(hub, id).ifPresent((message) -> bodies.put(id, message.body()));
 		}
 		Map<Long, Origin> origins = new HashMap<>();
 		bodies.forEach((id, body) -> {

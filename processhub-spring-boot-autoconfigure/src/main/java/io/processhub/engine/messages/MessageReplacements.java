@@ -40,7 +40,7 @@ public final class MessageReplacements {
 	Pending prepare(NewMessage message) {
 		Assert.isTrue(message.key() != null, "SendOptions.replacing() needs a key");
 		Pending pending = new Pending(this.currentTask.get(), ConcurrentHashMap.newKeySet());
-		this.messages.table().workflows().prepareReplacement(message, pending);
+		this.messages.table().store().prepareReplacement(message, pending);
 		return pending;
 	}
 

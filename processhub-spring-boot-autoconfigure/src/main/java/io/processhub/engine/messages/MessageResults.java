@@ -113,7 +113,7 @@ public final class MessageResults {
 				// A failed cancellation is not retried, because the requester ignores
 				// the timeout of a closed request
 				this.table.query(RequestKind.CONDITIONAL_WRITE,
-						(store, hub) -> this.table.workflows().cancel(hub, timeout));
+						(store, hub) -> this.table.store().cancel(hub, timeout));
 			}
 			return CompletableFuture.completedStage(true);
 		}

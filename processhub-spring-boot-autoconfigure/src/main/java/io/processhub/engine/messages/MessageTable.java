@@ -18,8 +18,6 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.util.Assert;
-
 import io.processhub.MessageStatus;
 import io.processhub.engine.database.BatchPart;
 import io.processhub.engine.database.RequestKind;
@@ -29,7 +27,6 @@ import io.processhub.store.EntryRefusedException;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.MessageStore;
 import io.processhub.store.MessageTransaction;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.time.Backoff;
 
 /**
@@ -68,19 +65,11 @@ public final class MessageTable {
 		return this.policy;
 	}
 
-	public boolean supportsWorkflows() {
-		return this.store instanceof WorkflowMessageStore;
-	}
-
 	/**
-	 * Return the store with its optional operations, which block.
-	 * @throws IllegalStateException if the store does not have them
+	 * Return the store, whose operations block.
 	 */
-	public WorkflowMessageStore workflows() {
-		Assert.state(supportsWorkflows(),
-				() -> "Requests, tasks, cancellation and erasure need a WorkflowMessageStore, which %s does not implement"
-					.formatted(this.store.getClass().getName()));
-		return (WorkflowMessageStore) this.store;
+	public MessageStore store() {
+		return this.store;
 	}
 
 	DurableMessageSerializer serializer() {

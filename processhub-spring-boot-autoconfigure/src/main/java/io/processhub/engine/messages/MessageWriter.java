@@ -279,7 +279,7 @@ public final class MessageWriter {
 
 	private void apply(MessageStore store, String hub, List<QueuedMessage> batch) {
 		if (batch.get(0).kind == Kind.CANCELLATION) {
-			this.table.workflows().cancel(hub, Objects.requireNonNull(batch.get(0).message.key()));
+			this.table.store().cancel(hub, Objects.requireNonNull(batch.get(0).message.key()));
 		}
 		else {
 			insert(store, hub, batch);

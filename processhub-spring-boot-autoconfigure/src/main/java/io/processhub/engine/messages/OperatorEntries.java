@@ -92,10 +92,10 @@ public final class OperatorEntries {
 	}
 
 	private Map<Long, List<NewMessage>> forMessages(String hub, List<Long> ids, OperatorAction action) {
-		if (!this.journals.isUsed() || !this.table.supportsWorkflows()) {
+		if (!this.journals.isUsed()) {
 			return Map.of();
 		}
-		Map<Long, byte[]> bodies = this.table.workflows().findBodies(hub, ids, MAX_BATCHED_SIZE);
+		Map<Long, byte[]> bodies = this.table.store().findBodies(hub, ids, MAX_BATCHED_SIZE);
 		Map<Long, List<NewMessage>> entries = new HashMap<>();
 		for (long id : ids) {
 			byte[] body = bodies.get(id);

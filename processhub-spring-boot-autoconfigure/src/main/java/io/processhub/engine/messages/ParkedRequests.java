@@ -128,9 +128,7 @@ public final class ParkedRequests {
 	 * removed those rows without checking their requests.
 	 */
 	void sweep() {
-		if (this.table.supportsWorkflows()) {
-			this.sweepTask.trigger();
-		}
+		this.sweepTask.trigger();
 	}
 
 	private CompletionStage<Void> sweep(String after) {
@@ -145,7 +143,7 @@ public final class ParkedRequests {
 	 * @return the last of those queues, if there are any
 	 */
 	private Optional<String> sweepPage(String after) {
-		List<String> queues = this.table.workflows()
+		List<String> queues = this.table.store()
 			.listAfter(this.hub, MessageStatus.DELAYED, after, PAGE)
 			.stream()
 			.map(MessageInfo::processId)
@@ -169,7 +167,7 @@ public final class ParkedRequests {
 	}
 
 	private void enqueue(Set<String> work, List<String> entries) {
-		if (this.table.supportsWorkflows() && work.addAll(entries)) {
+		if (work.addAll(entries)) {
 			this.task.trigger();
 		}
 	}
@@ -200,8 +198,7 @@ public final class ParkedRequests {
 		return anyParked.exceptionally((failure) -> false)
 			.thenCompose((any) -> forEach(any ? orphaned : List.of(), (queue) -> check(queue, MessageStatus.DELAYED)))
 			.thenCompose((done) -> forEach(take(this.due), (queue) -> check(queue, MessageStatus.WAITING)))
-			.thenCompose(
-					(done) -> forEach(take(this.obsoleteKeys), (key) -> this.table.workflows().cancel(this.hub, key)));
+			.thenCompose((done) -> forEach(take(this.obsoleteKeys), (key) -> this.table.store().cancel(this.hub, key)));
 	}
 
 	private CompletionStage<Boolean> forEach(List<String> entries, Consumer<String> action) {
@@ -219,7 +216,7 @@ public final class ParkedRequests {
 		long after = 0;
 		List<MessageInfo> page;
 		do {
-			page = this.table.workflows().listOf(this.hub, status, queue, after, PAGE);
+			page = this.table.store().listOf(this.hub, status, queue, after, PAGE);
 			// The snapshot must be read after the page, or it could lack a new request
 			Map<String, Set<String>> waiting = new HashMap<>();
 			for (MessageInfo row : page) {
@@ -235,7 +232,7 @@ public final class ParkedRequests {
 
 	private void check(MessageInfo row, MessageDocument request, Set<String> waiting) {
 		if (waiting.contains(request.header().id())) {
-			this.table.workflows()
+			this.table.store()
 				.fail(this.hub, row.id(), row.attempts() + 1, "The recipient has not completed yet",
 						nextCheck(row.attempts() + 1));
 			return;

@@ -24,7 +24,7 @@ import io.processhub.engine.rows.JournalCleaner;
 import io.processhub.engine.rows.UnfinishedStops;
 import io.processhub.engine.support.StopResults;
 import io.processhub.store.EntryLockedException;
-import io.processhub.store.WorkflowMessageStore;
+import io.processhub.store.MessageStore;
 
 /**
  * Stops processes and deletes their durable messages and journals. The messages are
@@ -70,7 +70,7 @@ public final class ProcessEraser {
 	public CompletionStage<StopResult> erase(Collection<String> processIds, StopOptions options) {
 		processIds.forEach(this.specs::checkId);
 		List<String> ids = List.copyOf(processIds);
-		WorkflowMessageStore workflows = this.messages.table().workflows();
+		MessageStore workflows = this.messages.table().store();
 		Set<String> blocked = ConcurrentHashMap.newKeySet();
 		return this.writer.flush((locked) -> false)
 			.thenCompose((flushed) -> deleteMessages(ids, (id, lock) -> blocked.add(id)))
@@ -92,7 +92,7 @@ public final class ProcessEraser {
 		return this.writer.flushLocked((locked) -> locked.message.processId().equals(id));
 	}
 
-	private CompletionStage<StopResult> stop(WorkflowMessageStore workflows, List<String> ids, StopOptions options) {
+	private CompletionStage<StopResult> stop(MessageStore workflows, List<String> ids, StopOptions options) {
 		return this.commands.stop(ids, options)
 			.thenCompose(this.unfinished::finish)
 			.thenCompose((result) -> deleteMessages(ids, WAIT).thenCompose((deleted) -> this.journals.erase(ids))

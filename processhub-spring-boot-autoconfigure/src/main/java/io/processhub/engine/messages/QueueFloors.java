@@ -27,9 +27,9 @@ import io.processhub.store.StoredMessage;
  * retains while a backup holds a snapshot.
  * <p>
  * Ids are not in the order of commits, so a floor never exceeds the
- * {@linkplain io.processhub.store.WorkflowMessageStore#settledId settled id}. A task that
- * becomes due or is redriven keeps its id, so its notification {@linkplain #lower lowers}
- * the floor.
+ * {@linkplain io.processhub.store.MessageStore#settledId settled id}. A task that becomes
+ * due or is redriven keeps its id, so its notification {@linkplain #lower lowers} the
+ * floor.
  */
 final class QueueFloors {
 
@@ -67,7 +67,7 @@ final class QueueFloors {
 		this.context = context;
 		this.refreshedAt = context.now();
 		this.refreshTask = new CoalescingTask(context.background(), "Reading the settled id",
-				() -> table.query((store, hub) -> table.workflows().settledId(this.recentId))
+				() -> table.query((store, hub) -> table.store().settledId(this.recentId))
 					.thenAccept((id) -> this.settledId = id));
 	}
 

@@ -392,9 +392,8 @@ public final class ReceivedMessage implements DurableMessage {
 	 */
 	@Nullable String obsoleteTimeout() {
 		OutcomeType type = OutcomeType.of(document());
-		return (type != null && type.isLast() && document().header().expected().timeout()
-				&& (this.stored.key() == null || !this.messages.storeCancelsTimeouts()))
-						? document().header().timeoutKey() : null;
+		return (type != null && type.isLast() && document().header().expected().timeout() && this.stored.key() == null)
+				? document().header().timeoutKey() : null;
 	}
 
 }

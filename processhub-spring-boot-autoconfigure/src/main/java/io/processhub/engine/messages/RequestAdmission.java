@@ -81,7 +81,7 @@ final class RequestAdmission {
 
 	private void decide(List<Attempt> batch) {
 		try {
-			Set<Long> admitted = this.table.workflows()
+			Set<Long> admitted = this.table.store()
 				.beginRequests(this.context.hubId(), batch.stream().map(Attempt::id).toList());
 			batch.forEach((attempt) -> attempt.admitted().complete(admitted.contains(attempt.id())));
 		}
@@ -96,7 +96,7 @@ final class RequestAdmission {
 		CompletionStage<Boolean> done = CompletableFuture.completedStage(true);
 		return cancellation
 			.thenCompose((applied) -> this.table
-				.query((store, hub) -> this.table.workflows().findExisting(hub, List.of(id)).isEmpty()))
+				.query((store, hub) -> this.table.store().findExisting(hub, List.of(id)).isEmpty()))
 			.exceptionally((failure) -> this.table.isClosed())
 			.thenCompose((gone) -> gone ? done : this.context.retry(BACKOFF, () -> done));
 	}

@@ -60,7 +60,7 @@ final class RequestCanceller {
 
 	private CompletionStage<?> applyNext() {
 		return this.table.query(RequestKind.CONDITIONAL_WRITE, (store, hub) -> {
-			Slice<StoredMessage> waiting = this.table.workflows()
+			Slice<StoredMessage> waiting = this.table.store()
 				.readAfter(hub, RequestCancellation.RECIPIENT, this.cursor, BATCH);
 			List<RequestCancellation> batch = waiting.items()
 				.stream()
@@ -92,7 +92,7 @@ final class RequestCanceller {
 	 */
 	private boolean apply(String hub, List<RequestCancellation> cancellations) {
 		List<NewMessage> outcomes = new ArrayList<>();
-		Set<Long> cancelled = this.table.workflows().cancelRequests(hub, cancellations, (cancellation, request) -> {
+		Set<Long> cancelled = this.table.store().cancelRequests(hub, cancellations, (cancellation, request) -> {
 			Optional<NewMessage> outcome = this.table.serializer()
 				.tryParse(request.body())
 				.map((document) -> outcomeOf(cancellation, document,

@@ -28,7 +28,6 @@ import io.processhub.state.OpenRequest;
 import io.processhub.store.NewMessage;
 import io.processhub.store.RequestCancellation;
 import io.processhub.store.RequestKeys;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.supervisor.DurableDelivery.Content;
 import io.processhub.supervisor.HandlerJournal;
 import io.processhub.supervisor.StoredSender;
@@ -82,7 +81,7 @@ public final class RequestSender {
 	public void request(StoredSender requester, @Nullable String processId, Object message, @Nullable Duration timeout,
 			@Nullable RequestOptions options) {
 		// Fail now if the store could not commit the outcome
-		this.messages.table().workflows();
+		this.messages.table().store();
 		if (options != null) {
 			check(options, processId == null);
 		}
@@ -108,14 +107,6 @@ public final class RequestSender {
 				"RequestOptions.cancelOnTimeout() needs a timeout; add timeout(Duration)");
 		Assert.isTrue(!options.isUntilComplete() || !task,
 				"A task replies with its return value; remove RequestOptions.untilComplete(), or send the request to a process");
-		checkStore();
-	}
-
-	private void checkStore() {
-		WorkflowMessageStore store = this.messages.table().workflows();
-		Assert.state(store.supportsRequestOptions(),
-				() -> "RequestOptions and cancelRequest() need supportsRequestOptions(), which is not implemented by "
-						+ store.getClass().getName());
 	}
 
 	/**
@@ -123,7 +114,6 @@ public final class RequestSender {
 	 * requester's state.
 	 */
 	public void cancel(StoredSender requester, String name) {
-		checkStore();
 		CompletionStage<Boolean> committed = include(requester, RequestCancellation.toMessage(
 				RequestKeys.prefixOf(requester.id(), name), randomUuid().toString(), this.messages.table().now()));
 		HandlerJournal handler = requester.journal();

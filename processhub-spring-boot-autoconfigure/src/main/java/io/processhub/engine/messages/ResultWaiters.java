@@ -219,8 +219,7 @@ public final class ResultWaiters {
 
 	private CompletionStage<List<Void>> finish(BatchPart<Read, Map<String, StoredState>> part) {
 		Throwable failure = part.failure();
-		if (failure != null
-				&& !(failure instanceof StoreRefusedException || failure instanceof UnsupportedOperationException)) {
+		if (failure != null && !(failure instanceof StoreRefusedException)) {
 			refresh(part.entries().stream().map(Read::id).toList());
 			return this.context.retry(BACKOFF, () -> CompletableFuture.completedStage(List.of()));
 		}

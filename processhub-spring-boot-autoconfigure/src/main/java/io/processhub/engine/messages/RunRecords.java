@@ -44,7 +44,7 @@ final class RunRecords {
 
 	private CompletionStage<Map<Long, String>> readAll(List<List<Long>> batch) {
 		List<Long> ids = batch.stream().flatMap(List::stream).distinct().toList();
-		return this.table.query((store, hub) -> this.table.workflows().findErrors(hub, ids));
+		return this.table.query((store, hub) -> this.table.store().findErrors(hub, ids));
 	}
 
 	/**
@@ -57,7 +57,7 @@ final class RunRecords {
 			.exceptionallyCompose(
 					(failure) -> this.table.changeWithRetries((store, hub) -> MessageTable.writeError(write.text(),
 							new RunRecord(record.starts(), record.probedAt(), "").text(),
-							(text) -> this.table.workflows().replaceErrors(hub, Map.of(id, text)))));
+							(text) -> this.table.store().replaceErrors(hub, Map.of(id, text)))));
 	}
 
 	/**
@@ -68,13 +68,13 @@ final class RunRecords {
 	CompletionStage<Boolean> writeProbe(long id, RunRecord read, long probedAt) {
 		String probed = MessageTable.toStorable(read.withProbe(probedAt).text());
 		return this.table
-			.changeWithRetries((store, hub) -> this.table.workflows().compareAndSetError(hub, id, read.text(), probed));
+			.changeWithRetries((store, hub) -> this.table.store().compareAndSetError(hub, id, read.text(), probed));
 	}
 
 	private CompletionStage<Boolean> writeAll(List<Write> batch) {
 		Map<Long, String> errors = new HashMap<>();
 		batch.forEach((write) -> errors.put(write.id(), write.text()));
-		return this.table.change((store, hub) -> this.table.workflows().replaceErrors(hub, errors));
+		return this.table.change((store, hub) -> this.table.store().replaceErrors(hub, errors));
 	}
 
 	private record Write(long id, String text) {

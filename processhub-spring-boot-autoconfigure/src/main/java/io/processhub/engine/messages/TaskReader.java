@@ -107,7 +107,7 @@ public final class TaskReader {
 		if (reads.size() == ReservedRead.MAX_PROCESSES) {
 			this.readTask.trigger();
 		}
-		return this.table.query((store, hub) -> this.table.workflows().readAll(hub, ReservedRead.toQuery(reads)))
+		return this.table.query((store, hub) -> this.table.store().readAll(hub, ReservedRead.toQuery(reads)))
 			.exceptionally((failure) -> Map.of())
 			.thenAccept((queues) -> reads.forEach((read) -> read.complete(queues)));
 	}

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
@@ -57,15 +56,12 @@ public final class WorkflowMessages {
 
 	private final RequestAdmission admission;
 
-	private final boolean storeCancelsTimeouts;
-
 	private final Supplier<MessageNotifier> notifier;
 
 	public WorkflowMessages(HubContext context, MessageTable table, MessageDeletions deletions, Journals journals,
 			Supplier<MessageNotifier> notifier) {
 		this.context = context;
 		this.table = table;
-		this.storeCancelsTimeouts = table.supportsWorkflows() && table.workflows().cancelsTimeouts();
 		this.taskReader = new TaskReader(context, table);
 		this.deletions = deletions;
 		this.journals = journals;
@@ -105,10 +101,6 @@ public final class WorkflowMessages {
 
 	RateLimitedLog warnings() {
 		return this.warnings;
-	}
-
-	boolean storeCancelsTimeouts() {
-		return this.storeCancelsTimeouts;
 	}
 
 	/**
@@ -168,11 +160,10 @@ public final class WorkflowMessages {
 	 * @return whether there was such a message
 	 */
 	public boolean drop(MessageStore store, String hub, long id, boolean recipientStays) {
-		NewMessage outcome = this.table.supportsWorkflows()
-				? find(hub, id).filter((document) -> recipientStays || document.request() || document.watchdog())
-					.map(this::outcomeOfDeletion)
-					.orElse(null)
-				: null;
+		NewMessage outcome = find(hub, id)
+			.filter((document) -> recipientStays || document.request() || document.watchdog())
+			.map(this::outcomeOfDeletion)
+			.orElse(null);
 		return (outcome != null) ? replace(hub, List.of(replacement(id, outcome))).get(0) : store.drop(hub, id);
 	}
 
@@ -182,11 +173,8 @@ public final class WorkflowMessages {
 	 * @return the ids of the deleted messages
 	 */
 	public Set<Long> dropDeadLetters(MessageStore store, String hub, List<Long> ids) {
-		if (!this.table.supportsWorkflows()) {
-			return ids.stream().filter((id) -> store.drop(hub, id)).collect(Collectors.toSet());
-		}
 		Set<String> requesters = new HashSet<>();
-		Set<Long> dropped = this.table.workflows().dropDeadLetters(hub, ids, (letter) -> {
+		Set<Long> dropped = store.dropDeadLetters(hub, ids, (letter) -> {
 			Optional<NewMessage> outcome = this.table.serializer().tryParse(letter.body()).map(this::outcomeOfDeletion);
 			outcome.map(NewMessage::processId).ifPresent(requesters::add);
 			return outcome;
@@ -199,9 +187,7 @@ public final class WorkflowMessages {
 	 * Read a message, unless it is damaged. Blocks.
 	 */
 	Optional<MessageDocument> find(String hub, long id) {
-		return this.table.workflows()
-			.find(hub, id)
-			.flatMap((message) -> this.table.serializer().tryParse(message.body()));
+		return this.table.store().find(hub, id).flatMap((message) -> this.table.serializer().tryParse(message.body()));
 	}
 
 	private @Nullable NewMessage outcomeOfDeletion(MessageDocument deleted) {
@@ -233,7 +219,7 @@ public final class WorkflowMessages {
 			return;
 		}
 		if (type != OutcomeType.FAILED) {
-			this.table.workflows().drop(hub, id);
+			this.table.store().drop(hub, id);
 			return;
 		}
 		WorkflowHeader.Result failure = Objects.requireNonNull(header.result());
@@ -246,7 +232,7 @@ public final class WorkflowMessages {
 		String exception = failure.types().isEmpty() ? LostRunsException.class.getName() : failure.types().get(0);
 		int attempts = Math.max(1, failure.attempts());
 		MessageTable.writeError(outcome.errorText().orElseGet(failure.toFailure()::toString), exception,
-				(error) -> this.table.workflows().replaceWithDeadLetter(hub, id, request, attempts, error));
+				(error) -> this.table.store().replaceWithDeadLetter(hub, id, request, attempts, error));
 		this.warnings.warn(
 				() -> "The request %s to %s of hub '%s' has failed, and is kept as the dead letter %d because its requester '%s' has been stopped or has no @OnFailure method: %s"
 					.formatted(request.name(), TaskType.describe(header.recipient()), hub, id, header.requester(),
@@ -265,7 +251,7 @@ public final class WorkflowMessages {
 		List<Boolean> replaced = this.notifier.get()
 			.commitReads()
 			.commit(messages.stream().flatMap((each) -> Stream.ofNullable(each.outcome())),
-					(reader) -> this.table.workflows().complete(hub, messages, reader));
+					(reader) -> this.table.store().complete(hub, messages, reader));
 		messages.forEach((message) -> onCommitted(message.outcome()));
 		return replaced;
 	}

@@ -23,7 +23,6 @@ import org.springframework.util.Assert;
 
 import io.processhub.directory.Slots;
 import io.processhub.engine.database.RequestKind;
-import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.ProcessStore;
@@ -89,10 +88,7 @@ final class OutdatedRowScan {
 				scan = scan.thenCompose((done) -> scanPrefix(onDemand.prefix(), ""));
 			}
 		}
-		return scan.whenComplete((done, failure) -> this.moved.forEach(this::report))
-			// A custom store need not list its processes or read their state
-			.exceptionallyCompose((failure) -> (FailureCode.unwrap(failure) instanceof UnsupportedOperationException)
-					? CompletableFuture.completedStage(null) : CompletableFuture.failedStage(failure));
+		return scan.whenComplete((done, failure) -> this.moved.forEach(this::report));
 	}
 
 	private void report(String type, int count) {

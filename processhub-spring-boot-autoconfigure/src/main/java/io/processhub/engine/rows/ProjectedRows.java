@@ -34,7 +34,6 @@ import io.processhub.store.JournalStore;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.StoredProcess;
-import io.processhub.store.WorkflowProcessStore;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
@@ -83,8 +82,8 @@ public final class ProjectedRows {
 		return !this.queuesByType.isEmpty();
 	}
 
-	WorkflowProcessStore store() {
-		return (WorkflowProcessStore) Objects.requireNonNull(this.store);
+	ProcessStore store() {
+		return Objects.requireNonNull(this.store);
 	}
 
 	@Nullable JournalStore journal() {

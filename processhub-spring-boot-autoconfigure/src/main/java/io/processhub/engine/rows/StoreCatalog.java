@@ -159,17 +159,11 @@ public final class StoreCatalog {
 		if (!store.contains(this.context.hubId(), id)) {
 			return Optional.empty();
 		}
-		try {
-			return store.list(this.context.hubId(), id, "", 1)
-				.stream()
-				.filter((row) -> row.process().id().equals(id))
-				.map(this::info)
-				.findFirst();
-		}
-		catch (UnsupportedOperationException ex) {
-			// A custom store that cannot list its processes still has open requests
-			return Optional.empty();
-		}
+		return store.list(this.context.hubId(), id, "", 1)
+			.stream()
+			.filter((row) -> row.process().id().equals(id))
+			.map(this::info)
+			.findFirst();
 	}
 
 	/**

@@ -117,19 +117,14 @@ final class TombstonedRows {
 			Instant due = SnapshotFormat.fromColumns(store.state(this.context.hubId(), id)).wakeAt();
 			return (due != null && due.isBefore(earliest)) ? earliest : due;
 		}
-		catch (UnsupportedOperationException | WireException ex) {
+		catch (WireException ex) {
 			return earliest;
 		}
 	}
 
 	static boolean mayHaveState(ProcessStore store, String hub, ProcessRecord record) {
-		try {
-			StoredState state = store.state(hub, record.id());
-			return state.state() != null || state.calls() != null;
-		}
-		catch (UnsupportedOperationException ex) {
-			return true;
-		}
+		StoredState state = store.state(hub, record.id());
+		return state.state() != null || state.calls() != null;
 	}
 
 }

@@ -80,7 +80,7 @@ public final class TaskPauses {
 
 	public CompletionStage<Boolean> isPaused(String name) {
 		Set<String> all = Set.copyOf(namesOf(name));
-		return this.table.queryForCaller((store, hub) -> !this.table.workflows().findPausedTasks(hub, all).isEmpty());
+		return this.table.queryForCaller((store, hub) -> !this.table.store().findPausedTasks(hub, all).isEmpty());
 	}
 
 	/**
@@ -90,14 +90,16 @@ public final class TaskPauses {
 	 */
 	public CompletionStage<Void> setPaused(String name, boolean paused) {
 		List<String> all = namesOf(name);
-		CompletionStage<Boolean> stored = this.table.queryForCaller((store, hub) -> all.stream()
-			.allMatch((each) -> this.table.workflows().setTaskPaused(hub, each, paused)));
+		CompletionStage<Boolean> stored = this.table.queryForCaller((store, hub) -> {
+			all.forEach((each) -> store.setTaskPaused(hub, each, paused));
+			return true;
+		});
 		// A write that has failed may still have been committed
 		return stored.exceptionally((failure) -> false)
 			.thenCompose((ended) -> notifyNodes())
 			.thenCompose((notified) -> stored)
-			.thenAccept((supported) -> Assert.state(supported,
-					"The store cannot pause tasks; implement WorkflowMessageStore.setTaskPaused()"));
+			.thenAccept((done) -> {
+			});
 	}
 
 	private List<String> namesOf(String name) {

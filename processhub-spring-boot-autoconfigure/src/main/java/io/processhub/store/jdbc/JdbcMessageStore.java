@@ -48,12 +48,11 @@ import io.processhub.store.RequestCancellation;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.UncertainCommitException;
-import io.processhub.store.WorkflowMessageStore;
 
 /**
  * {@link MessageStore} that keeps each durable message in a row of a table.
  */
-final class JdbcMessageStore implements WorkflowMessageStore {
+final class JdbcMessageStore implements MessageStore {
 
 	/**
 	 * The start of the condition on {@code PHASE} in a statement that selects a row by
@@ -382,16 +381,6 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
-	public boolean cancelsTimeouts() {
-		return true;
-	}
-
-	@Override
-	public boolean supportsRequestOptions() {
-		return true;
-	}
-
-	@Override
 	public Set<Long> beginRequests(String hub, Collection<Long> ids) {
 		return this.access.change(() -> this.requests.begin(this.jdbc, hub, ids));
 	}
@@ -403,24 +392,18 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	}
 
 	@Override
-	public boolean supportsCallReplies() {
-		return true;
-	}
-
-	@Override
 	public Map<String, byte[]> findCallReplies(String hub, List<String> keys) {
 		return this.callReplies.find(hub, keys);
 	}
 
 	@Override
-	public boolean setTaskPaused(String hub, String task, boolean paused) {
+	public void setTaskPaused(String hub, String task, boolean paused) {
 		if (paused) {
 			this.pauses.add(hub, task);
 		}
 		else {
 			this.pauses.remove(hub, task);
 		}
-		return true;
 	}
 
 	@Override

@@ -46,7 +46,6 @@ import io.processhub.store.StoredProcess;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
-import io.processhub.store.WorkflowProcessStore;
 import io.processhub.store.jdbc.StateRows.Row;
 
 /**
@@ -57,7 +56,7 @@ import io.processhub.store.jdbc.StateRows.Row;
  *
  * @since 0.1.0
  */
-public final class JdbcProcessStore implements WorkflowProcessStore {
+public final class JdbcProcessStore implements ProcessStore {
 
 	static final int RUNNING = 0;
 

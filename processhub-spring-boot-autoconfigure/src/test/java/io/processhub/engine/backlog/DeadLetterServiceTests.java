@@ -35,7 +35,6 @@ import io.processhub.engine.messages.WorkflowMessages;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ManualTime;
@@ -55,7 +54,7 @@ class DeadLetterServiceTests {
 
 	private final ManualTime time = new ManualTime();
 
-	private final WorkflowMessageStore store = (WorkflowMessageStore) new InMemoryProcessStore().messages();
+	private final MessageStore store = new InMemoryProcessStore().messages();
 
 	private CompletableFuture<?> connection = CompletableFuture.completedFuture(true);
 
@@ -280,8 +279,7 @@ class DeadLetterServiceTests {
 
 	private DeadLetterService createNode(Supplier<CompletableFuture<?>> connection) {
 		MessageTable table = mock();
-		given(table.supportsWorkflows()).willReturn(true);
-		given(table.workflows()).willReturn(this.store);
+		given(table.store()).willReturn(this.store);
 		given(table.queryForCaller(any())).willAnswer((call) -> connection.get()
 			.thenApply((connected) -> call.<BiFunction<MessageStore, String, ?>>getArgument(0).apply(this.store, HUB)));
 		WorkflowMessages messages = mock();

@@ -33,7 +33,6 @@ import io.processhub.engine.messages.MessageNotifier;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.support.HubContext;
 import io.processhub.store.MessageStore;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.supervisor.handler.HandlerMethod;
@@ -66,7 +65,7 @@ class MessageGroupsTests {
 
 	private final Map<String, ProcessType> types = new HashMap<>();
 
-	private final WorkflowMessageStore store = mock();
+	private final MessageStore store = mock();
 
 	private MessageGroups groups;
 

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -65,7 +66,6 @@ import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
-import io.processhub.store.WorkflowMessageStore;
 import io.processhub.testing.DatabaseServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -142,7 +142,7 @@ class PostgresqlBatchesTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void everyCombinationOfChangesIsApplied(boolean withState) {
-		WorkflowMessageStore messages = (WorkflowMessageStore) this.store.messages();
+		MessageStore messages = this.store.messages();
 		String timeout = NewMessage.TIMEOUT_KEY_PREFIX + 1;
 		String outcome = NewMessage.OUTCOME_KEY_PREFIX + 1;
 		long revision = 0;
@@ -279,7 +279,7 @@ class PostgresqlBatchesTests {
 
 	@Test
 	void idIsSettledOnceEarlierWritersHaveEndedEvenDuringABackup() throws SQLException {
-		WorkflowMessageStore messages = (WorkflowMessageStore) this.store.messages();
+		MessageStore messages = this.store.messages();
 		DataSource others = new DriverManagerDataSource(this.server.url());
 		String insert = "INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, PHASE, NAME, FORMAT, ATTEMPTS, SENT_AT) VALUES ('', '', 0, '', 1, 0, 0)";
 		try (Connection backup = others.getConnection(); Connection writer = others.getConnection()) {
@@ -408,8 +408,8 @@ class PostgresqlBatchesTests {
 		this.store.take(HUB, List.of(new TakeRequest("c", 1, 1, round, "node", new byte[0], TakeCause.STARTED)));
 		this.store.messages().isIdle(HUB, Instant.EPOCH);
 		Reader reader = new Reader();
-		((WorkflowMessageStore) this.store.messages()).complete(HUB,
-				List.of(new CompletedMessage(handled.get(0), message("reply"), "a", 0)), reader);
+		this.store.messages()
+			.complete(HUB, List.of(new CompletedMessage(handled.get(0), message("reply"), "a", 0)), reader);
 		this.store.messages().save(HUB, List.of(), reader);
 		assertThat(reader.queue.items()).hasSameSizeAs(waiting());
 	}

@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+
 import javax.sql.DataSource;
 
 import org.awaitility.Awaitility;
@@ -69,8 +70,6 @@ import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.UncertainCommitException;
-import io.processhub.store.WorkflowMessageStore;
-import io.processhub.store.WorkflowProcessStore;
 import io.processhub.testing.transaction.DatabaseCluster;
 import io.processhub.testing.transaction.EmbeddedSetups;
 import io.processhub.testing.transaction.ExtendedSetups;
@@ -123,9 +122,9 @@ class RowLockTests {
 
 		private DatabaseCluster cluster;
 
-		private WorkflowProcessStore store;
+		private ProcessStore store;
 
-		private WorkflowMessageStore messages;
+		private MessageStore messages;
 
 		private JdbcTemplate jdbc;
 
@@ -138,8 +137,8 @@ class RowLockTests {
 			this.cluster = new DatabaseCluster(this.setup, 1,
 					(node) -> node.register(TransactionConfiguration.class, Product.class, Listing.class,
 							Listings.class, ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class));
-			this.store = (WorkflowProcessStore) this.cluster.bean(ProcessStore.class);
-			this.messages = (WorkflowMessageStore) this.store.messages();
+			this.store = this.cluster.bean(ProcessStore.class);
+			this.messages = this.store.messages();
 			this.jdbc = new JdbcTemplate(this.cluster.bean(DataSource.class));
 			this.transactions = new TransactionTemplate(this.cluster.bean(PlatformTransactionManager.class));
 		}
