@@ -22,10 +22,9 @@ import io.processhub.autoconfigure.bind.InvalidHubPropertyException;
 import io.processhub.autoconfigure.hazelcast.MemberListProvider;
 import io.processhub.cluster.MemberListStore;
 import io.processhub.cluster.NodeTable;
-import io.processhub.context.HubConfigurationException;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.StartupWatchdog;
-import io.processhub.store.jdbc.CurrentTimeSql;
+import io.processhub.store.jdbc.Dialect;
 
 /**
  * Creates, checks and opens the node table and the table of member lists, each only when
@@ -68,7 +67,7 @@ final class ClusterTables implements MemberListProvider, AutoCloseable {
 	 * a single test context.
 	 */
 	boolean canDetectOtherNodes() {
-		return !this.temporary && CurrentTimeSql.of(this.jdbc) != null;
+		return !this.temporary;
 	}
 
 	NodeTable openNodeTable() {
@@ -95,7 +94,7 @@ final class ClusterTables implements MemberListProvider, AutoCloseable {
 	private <T> T open(String name, String columns, String feature, TableFactory<T> factory) {
 		checkLength("processhub.cluster.name", this.cluster);
 		return StartupWatchdog.call("the database, to check the table for " + feature, () -> {
-			DatabaseClock clock = clock(feature);
+			DatabaseClock clock = clock();
 			String table = QualifiedPrefix.of(this.jdbc, this.properties.tablePrefix()) + name;
 			new OptionalTables(this.dataSource, this.properties, "cluster").require(table, columns, "HEARTBEAT_AT",
 					feature);
@@ -110,16 +109,8 @@ final class ClusterTables implements MemberListProvider, AutoCloseable {
 		}
 	}
 
-	private DatabaseClock clock(String feature) {
-		String now = CurrentTimeSql.of(this.jdbc);
-		if (now == null) {
-			String product = this.jdbc
-				.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName());
-			throw new HubConfigurationException("",
-					"The database is %s, which %s does not support.".formatted(product, feature),
-					"Use PostgreSQL, MariaDB, MySQL or H2, or choose another discovery and another quorum strategy.");
-		}
-		return new DatabaseClock(now);
+	private DatabaseClock clock() {
+		return new DatabaseClock(Dialect.of(this.jdbc).currentTimeMillis());
 	}
 
 	private DedicatedConnection connect(String table, String name) {

@@ -156,7 +156,7 @@ final class InnodbKeys implements TransactionSynchronization {
 	 * where the insert of a duplicate locks the end of the table against all inserts.
 	 */
 	private boolean isDuplicate(Key key, NewMessage message, MessageKeys keys) {
-		Long id = (this.dialect == Dialect.MYSQL) ? find(key, message, keys) : null;
+		Long id = (this.dialect instanceof MysqlDialect) ? find(key, message, keys) : null;
 		return id != null && !this.jdbc
 			.query("SELECT PROCESS_ID, NAME FROM " + this.table + " WHERE ID = ? FOR UPDATE", (row, number) -> {
 				keys.keyed().reportIfDifferent(key.hub(), message, row.getString(1), row.getString(2));

@@ -477,7 +477,8 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	@Override
 	public InstantSource clock() {
-		return () -> this.transaction.read(() -> CurrentTimeSql.query(this.jdbc));
+		return () -> this.transaction.read(() -> Instant.ofEpochMilli(Objects.requireNonNull(
+				this.jdbc.queryForObject("SELECT " + Dialect.of(this.jdbc).currentTimeMillis(), Long.class))));
 	}
 
 }

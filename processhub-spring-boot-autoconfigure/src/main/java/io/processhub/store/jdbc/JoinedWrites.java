@@ -53,7 +53,7 @@ final class JoinedWrites {
 	 * scans and without cached plans.
 	 */
 	boolean byIndex(JdbcTemplate jdbc, BooleanSupplier statements) {
-		if (dialect(jdbc) != Dialect.POSTGRESQL || !isSerializable(jdbc)) {
+		if (!(dialect(jdbc) instanceof PostgresqlDialect) || !isSerializable(jdbc)) {
 			return statements.getAsBoolean();
 		}
 		// OFFSET makes the subquery read the settings before they are changed
@@ -81,36 +81,13 @@ final class JoinedWrites {
 	 */
 	boolean failIfLocked(JdbcTemplate jdbc, BooleanSupplier statements) {
 		Dialect current = dialect(jdbc);
-		LockTimeouts.Reset reset = shortenLockTimeout(jdbc, current);
+		Dialect.Reset reset = current.shortenLockTimeout(jdbc);
 		try (reset) {
 			return statements.getAsBoolean();
 		}
 		catch (RuntimeException ex) {
 			throw current.isLockFailure(ex) ? new EntryLockedException(ErrorText.rootMessage(ex), ex) : ex;
 		}
-	}
-
-	private static LockTimeouts.Reset shortenLockTimeout(JdbcTemplate jdbc, Dialect dialect) {
-		return switch (dialect) {
-			case POSTGRESQL -> {
-				String previous = jdbc.queryForObject(
-						"SELECT P.*, SET_CONFIG('lock_timeout', '20', TRUE) FROM (SELECT CURRENT_SETTING('lock_timeout') OFFSET 0) P",
-						(row, number) -> row.getString(1));
-				yield () -> jdbc.queryForList("SELECT SET_CONFIG('lock_timeout', ?, TRUE)", previous);
-			}
-			case MYSQL, MARIADB -> {
-				jdbc.execute("SET @processhub_lock_timeout = @@innodb_lock_wait_timeout, innodb_lock_wait_timeout = "
-						+ ((dialect == Dialect.MYSQL) ? 1 : 0));
-				yield () -> jdbc.execute("SET innodb_lock_wait_timeout = @processhub_lock_timeout");
-			}
-			case H2 -> {
-				Long previous = jdbc.queryForObject("SELECT LOCK_TIMEOUT()", Long.class);
-				jdbc.execute("SET LOCK_TIMEOUT 20");
-				yield () -> jdbc.execute("SET LOCK_TIMEOUT " + previous);
-			}
-			case OTHER -> () -> {
-			};
-		};
 	}
 
 	/**
@@ -121,8 +98,7 @@ final class JoinedWrites {
 	 */
 	@Nullable InnodbKeys keys(JdbcTemplate jdbc, TransactionWatch transaction) {
 		Dialect current = dialect(jdbc);
-		boolean innodb = current == Dialect.MYSQL || current == Dialect.MARIADB;
-		return (innodb && JdbcStoreTransaction.bound(this.database) == null)
+		return (current instanceof InnodbDialect && JdbcStoreTransaction.bound(this.database) == null)
 				? InnodbKeys.of(transaction, jdbc, this.database, this.messageTable, current) : null;
 	}
 

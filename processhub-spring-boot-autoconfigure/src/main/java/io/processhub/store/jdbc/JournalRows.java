@@ -8,7 +8,6 @@ package io.processhub.store.jdbc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -106,9 +105,9 @@ final class JournalRows {
 			Instant now) {
 		// MySQL could otherwise scan the entries of all processes in the order of their
 		// ids
-		String hint = isInnodb(jdbc) ? " IGNORE INDEX (PRIMARY)" : "";
+
 		return jdbc.query(
-				"SELECT ID, RECORDED_AT, BODY FROM " + this.table + hint
+				"SELECT ID, RECORDED_AT, BODY FROM " + Dialect.of(jdbc).ignoringIndex(this.table, "PRIMARY")
 						+ " WHERE PROCESS_ID = ? AND HUB_ID = ? AND EXPIRES_AT + 0 > ? AND "
 						+ (newestFirst ? "ID < ? ORDER BY ID DESC" : "ID > ? ORDER BY ID") + " LIMIT " + limit,
 				(row, number) -> new StoredJournalEntry(row.getLong(1), Instant.ofEpochMilli(row.getLong(2)),
@@ -138,7 +137,7 @@ final class JournalRows {
 
 	private Deletion delete(JdbcTemplate jdbc, String selection, Object... arguments) {
 		String limited = selection + " LIMIT " + ROWS_PER_DELETE;
-		if (Dialect.of(jdbc) == Dialect.POSTGRESQL) {
+		if (Dialect.of(jdbc) instanceof PostgresqlDialect) {
 			return jdbc.queryForObject(POSTGRESQL_DELETE.formatted(this.table, limited),
 					(row, number) -> new Deletion(row.getInt(1) == ROWS_PER_DELETE, row.getLong(2)), arguments);
 		}
@@ -148,23 +147,9 @@ final class JournalRows {
 		List<Long> ids = List.copyOf(expiries.keySet());
 		for (int from = 0; from < ids.size(); from += RowsById.BATCH_SIZE) {
 			List<Long> some = ids.subList(from, Math.min(from + RowsById.BATCH_SIZE, ids.size()));
-			jdbc.update(deleteByIds(jdbc, some), some.toArray());
+			jdbc.update(Dialect.of(jdbc).deleteByIds(this.table, some.size()), some.toArray());
 		}
 		return new Deletion(ids.size() == ROWS_PER_DELETE, ids.isEmpty() ? 0 : Collections.max(expiries.values()));
-	}
-
-	private String deleteByIds(JdbcTemplate jdbc, List<Long> ids) {
-		if (!isInnodb(jdbc)) {
-			return "DELETE FROM " + this.table + " WHERE ID IN (" + repeat("?", ids) + ")";
-		}
-		// For an IN list, InnoDB may scan the table despite an index hint, and wait for
-		// the uncommitted entries of other processes
-		return "DELETE %1$s FROM (SELECT ? AS WANTED%2$s) U STRAIGHT_JOIN %1$s FORCE INDEX (PRIMARY) ON ID = WANTED"
-			.formatted(this.table, " UNION ALL SELECT ?".repeat(ids.size() - 1));
-	}
-
-	private static boolean isInnodb(JdbcTemplate jdbc) {
-		return EnumSet.of(Dialect.MYSQL, Dialect.MARIADB).contains(Dialect.of(jdbc));
 	}
 
 	private static String repeat(String placeholder, List<?> values) {

@@ -56,10 +56,10 @@ final class JournalTable {
 	 */
 	boolean exists(JdbcTemplate jdbc) {
 		return this.required || switch (Dialect.of(jdbc)) {
-			case POSTGRESQL -> Boolean.TRUE.equals(jdbc
+			case PostgresqlDialect _ -> Boolean.TRUE.equals(jdbc
 				.queryForObject("SELECT HAS_TABLE_PRIVILEGE(TO_REGCLASS(?)::OID, 'SELECT')", Boolean.class, this.name));
-			case MYSQL, MARIADB, H2 -> isInAnySchema(jdbc) && isReadable(jdbc);
-			case OTHER -> isReadable(jdbc);
+			case InnodbDialect _, H2Dialect _ -> isInAnySchema(jdbc) && isReadable(jdbc);
+
 		};
 	}
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,8 @@ import io.processhub.store.EntryLockedException;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.NewMessage;
+import io.processhub.store.jdbc.Dialect.Reset;
+import io.processhub.store.jdbc.Dialect.SessionSetting;
 
 /**
  * Limits how long the store's own transactions wait for a row lock, and reports the
@@ -65,7 +68,7 @@ final class LockTimeouts {
 
 	private final Clock clock;
 
-	private volatile Dialect dialect = Dialect.OTHER;
+	private volatile @Nullable Dialect dialect;
 
 	/**
 	 * The timeout with which the pool provides its connections, in the unit of the
@@ -84,19 +87,20 @@ final class LockTimeouts {
 	}
 
 	void detectDefaults(Connection connection) throws SQLException {
-		this.dialect = Dialect.of(connection);
-		if (hasSessionTimeout()) {
+		Dialect detected = Dialect.of(connection);
+		SessionSetting setting = detected.sessionLockTimeout();
+		if (setting != null) {
 			try (Statement statement = connection.createStatement();
-					ResultSet row = statement.executeQuery((this.dialect == Dialect.H2) ? "SELECT LOCK_TIMEOUT()"
-							: "SELECT @@innodb_lock_wait_timeout")) {
+					ResultSet row = statement.executeQuery(setting.query())) {
 				row.next();
 				this.sessionTimeout = row.getLong(1);
 			}
 		}
+		this.dialect = detected;
 	}
 
-	private boolean hasSessionTimeout() {
-		return this.dialect != Dialect.POSTGRESQL && this.dialect != Dialect.OTHER;
+	private Dialect dialect() {
+		return Objects.requireNonNull(this.dialect);
 	}
 
 	/**
@@ -104,11 +108,7 @@ final class LockTimeouts {
 	 * MariaDB, otherwise milliseconds.
 	 */
 	int timeout() {
-		return switch (this.dialect) {
-			case MARIADB -> 0;
-			case MYSQL -> 1;
-			default -> isFailingFast() ? FAIL_FAST_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
-		};
+		return dialect().lockTimeout(isFailingFast() ? FAIL_FAST_TIMEOUT_MILLIS : TIMEOUT_MILLIS);
 	}
 
 	private boolean isFailingFast() {
@@ -123,10 +123,11 @@ final class LockTimeouts {
 	 */
 	<T extends @Nullable Object> T withSessionTimeout(Supplier<T> statements) {
 		int timeout = timeout();
-		if (!hasSessionTimeout() || timeout == this.sessionTimeout) {
+		SessionSetting setting = dialect().sessionLockTimeout();
+		if (setting == null || timeout == this.sessionTimeout) {
 			return statements.get();
 		}
-		String set = (this.dialect == Dialect.H2) ? "SET LOCK_TIMEOUT " : "SET SESSION innodb_lock_wait_timeout = ";
+		String set = setting.assignment();
 		this.jdbc.execute(set + timeout);
 		Reset reset = () -> this.jdbc.execute(set + this.sessionTimeout);
 		try (reset) {
@@ -138,7 +139,7 @@ final class LockTimeouts {
 	 * Translate the failure of a transaction that has ended.
 	 */
 	RuntimeException translate(RuntimeException failure) {
-		if (!this.dialect.isLockFailure(failure)) {
+		if (!dialect().isLockFailure(failure)) {
 			return failure;
 		}
 		if (!isFailingFast()) {
@@ -155,7 +156,7 @@ final class LockTimeouts {
 	 * timeout for tables as for rows.
 	 */
 	private boolean isTableLocked() {
-		return this.dialect == Dialect.POSTGRESQL && Boolean.TRUE.equals(this.jdbc.queryForObject(TABLE_LOCKS,
+		return this.dialect instanceof PostgresqlDialect && Boolean.TRUE.equals(this.jdbc.queryForObject(TABLE_LOCKS,
 				Boolean.class, this.processTable, this.messageTable, this.journalTable));
 	}
 
@@ -186,7 +187,7 @@ final class LockTimeouts {
 	 * value has its own query, because MySQL may scan other rows for a list of values.
 	 */
 	private void check(String table, String column, String hub, Stream<?> values) {
-		if (this.dialect != Dialect.MYSQL || !isFailingFast()) {
+		if (!(this.dialect instanceof MysqlDialect) || !isFailingFast()) {
 			return;
 		}
 		String query = "(SELECT PHASE FROM " + table + " WHERE " + column + " = ? AND HUB_ID = ? FOR UPDATE NOWAIT)";
@@ -196,13 +197,6 @@ final class LockTimeouts {
 			this.jdbc.queryForList(String.join(" UNION ALL ", Collections.nCopies(some.size(), query)),
 					some.stream().flatMap((value) -> Stream.of(value, hub)).toArray());
 		}
-	}
-
-	interface Reset extends AutoCloseable {
-
-		@Override
-		void close();
-
 	}
 
 }

@@ -132,9 +132,7 @@ final class MessageKeys {
 	 * has locked that row already, and only a locking read sees beyond the snapshot.
 	 */
 	void reportCollision(JdbcTemplate jdbc, String hub, NewMessage skipped) {
-		Dialect dialect = Dialect.of(jdbc);
-		reportCollisions(jdbc, hub, List.of(skipped),
-				(dialect == Dialect.MYSQL || dialect == Dialect.MARIADB) ? "FOR UPDATE" : "");
+		reportCollisions(jdbc, hub, List.of(skipped), Dialect.of(jdbc).readAfterCollision());
 	}
 
 	private void reportCollisions(JdbcTemplate jdbc, String hub, List<NewMessage> messages, String lock) {

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -56,7 +55,7 @@ final class MessageQueues {
 
 	private final String table;
 
-	private final Supplier<String> product;
+	private final Supplier<Dialect> dialect;
 
 	private final PostgresqlStatement readByArray;
 
@@ -65,7 +64,7 @@ final class MessageQueues {
 	private final String selectBody;
 
 	MessageQueues(JdbcTemplate jdbc, String table) {
-		this.product = SingletonSupplier.of(() -> StoreTemplate.product(jdbc));
+		this.dialect = SingletonSupplier.of(() -> Dialect.of(jdbc));
 		this.readByArray = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()),
 				"SELECT M.* FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[])) "
 						+ "U (RECIPIENT, AFTER_ID, MAX_ROWS), LATERAL (" + SELECT + " FROM " + table + " WHERE PHASE = "
@@ -84,7 +83,7 @@ final class MessageQueues {
 	 */
 	Map<String, Slice<StoredMessage>> read(String hub, List<QueueRead> reads, int maxLarge) {
 		Result result = new Result(reads, maxLarge);
-		if ("PostgreSQL".equals(this.product.get())) {
+		if (this.dialect.get() instanceof PostgresqlDialect) {
 			byArray(hub, reads, result).execute();
 		}
 		else {
@@ -127,7 +126,7 @@ final class MessageQueues {
 	}
 
 	private void readBody(long id, RowCallbackHandler handler) {
-		if ("PostgreSQL".equals(this.product.get())) {
+		if (this.dialect.get() instanceof PostgresqlDialect) {
 			this.readBody.query(new ArrayParameters().value(id), handler);
 		}
 		else {
@@ -179,11 +178,11 @@ final class MessageQueues {
 	 * if it expects many messages for the process.
 	 */
 	private String ofProcess(int phase, int limit) {
-		return range(phase, "PROCESS_ID BETWEEN ? AND ? AND ID > ?", "ID", limit);
+		return range(phase, "PROCESS_ID BETWEEN ? AND ? AND ID > ?", "PHASE, HUB_ID, PROCESS_ID", "ID", limit);
 	}
 
 	private String afterProcess(int phase, int limit) {
-		return range(phase, "PROCESS_ID > ?", "PROCESS_ID, ID", limit);
+		return range(phase, "PROCESS_ID > ?", "PHASE, HUB_ID", "PROCESS_ID, ID", limit);
 	}
 
 	/**
@@ -191,11 +190,11 @@ final class MessageQueues {
 	 * {@code ORDER BY} names all its columns, whereas MariaDB does so only if the
 	 * constant columns are left out.
 	 */
-	private String range(int phase, String condition, String varying, int limit) {
-		boolean mysql = Set.of("MySQL", "MariaDB").contains(this.product.get());
-		return " FROM " + this.table + (mysql ? " FORCE INDEX (BY_PROCESS)" : "") + " WHERE PHASE = " + phase
-				+ " AND HUB_ID = ? AND " + condition + " ORDER BY "
-				+ (mysql ? varying : "PHASE, HUB_ID, PROCESS_ID, ID") + " LIMIT " + limit;
+	private String range(int phase, String condition, String constant, String varying, int limit) {
+		Dialect dialect = this.dialect.get();
+		return " FROM " + dialect.usingIndex(this.table, "BY_PROCESS") + " WHERE PHASE = " + phase
+				+ " AND HUB_ID = ? AND " + condition + " ORDER BY " + dialect.indexOrder(constant, varying) + " LIMIT "
+				+ limit;
 	}
 
 	/**

@@ -279,11 +279,7 @@ final class MessageRows {
 	 * abort the transaction.
 	 */
 	private static @Nullable String skipDuplicateClause(JdbcTemplate jdbc) {
-		return switch (StoreTemplate.product(jdbc)) {
-			case "PostgreSQL" -> " ON CONFLICT (MESSAGE_KEY, HUB_ID) WHERE MESSAGE_KEY IS NOT NULL DO NOTHING";
-			case "MySQL", "MariaDB" -> " ON DUPLICATE KEY UPDATE FORMAT = FORMAT";
-			default -> null;
-		};
+		return Dialect.of(jdbc).skipDuplicate("(MESSAGE_KEY, HUB_ID) WHERE MESSAGE_KEY IS NOT NULL", "FORMAT");
 	}
 
 	void remove(JdbcTemplate jdbc, List<HandledMessage> messages) {

@@ -60,10 +60,7 @@ final class RowsById {
 	 * that another transaction has locked.
 	 */
 	static String forLocking(JdbcTemplate jdbc, String table) {
-		return switch (StoreTemplate.product(jdbc)) {
-			case "MySQL", "MariaDB" -> table + " FORCE INDEX (PRIMARY)";
-			default -> table;
-		};
+		return Dialect.of(jdbc).usingIndex(table, "PRIMARY");
 	}
 
 	/**
@@ -75,16 +72,8 @@ final class RowsById {
 			Collection<T> ids) {
 		Set<T> locked = new HashSet<>();
 		Dialect dialect = Dialect.of(jdbc);
-		// MariaDB fails instead of skipping a row if the lock timeout is zero
-		String select = (dialect == Dialect.MARIADB) ? "/*M! SET STATEMENT innodb_lock_wait_timeout = 1 FOR */ SELECT "
-				: "SELECT ";
-		String lock = switch (dialect) {
-			case POSTGRESQL, MYSQL, H2 -> "FOR UPDATE SKIP LOCKED";
-			case MARIADB -> "FOR UPDATE /*M!100600 SKIP LOCKED */";
-			case OTHER -> "FOR UPDATE";
-		};
-		query(jdbc, select + column + " FROM " + forLocking(jdbc, table), column, lock, hub, ids,
-				(row) -> locked.add(row.getObject(1, type)));
+		query(jdbc, dialect.selectSkippingLocked() + column + " FROM " + forLocking(jdbc, table), column,
+				dialect.skipLocked(), hub, ids, (row) -> locked.add(row.getObject(1, type)));
 		return locked;
 	}
 

@@ -75,7 +75,7 @@ final class StateRows {
 	 * transactions, to avoid deadlocks.
 	 */
 	static String lockClause(JdbcTemplate jdbc) {
-		return "ORDER BY PROCESS_ID" + ("PostgreSQL".equals(StoreTemplate.product(jdbc)) ? " COLLATE \"C\"" : "")
+		return "ORDER BY PROCESS_ID" + ((Dialect.of(jdbc) instanceof PostgresqlDialect) ? " COLLATE \"C\"" : "")
 				+ " FOR UPDATE";
 	}
 

@@ -119,12 +119,13 @@ final class StoreTemplate extends JdbcTemplate {
 	 */
 	@Override
 	public int[] batchUpdate(String sql, List<? extends Object[]> rows) {
-		if (rows.size() > 1 && Dialect.of(this) == Dialect.H2) {
+		if (rows.size() > 1 && Dialect.of(this) instanceof H2Dialect) {
 			// H2 continues a batch after an error, and would wait for each locked row
 			return rows.stream().mapToInt((row) -> update(sql, row)).toArray();
 		}
 		// Escaping at most doubles the size
-		long limit = (2 * size(rows, (bytes) -> bytes.length) > SAFE_PACKET_SIZE) ? packetLimit() : Long.MAX_VALUE;
+		long limit = (2 * size(rows, (bytes) -> bytes.length) > SAFE_PACKET_SIZE) ? Dialect.of(this).packetLimit(this)
+				: Long.MAX_VALUE;
 		try {
 			return super.batchUpdate(sql, rows);
 		}
@@ -141,18 +142,6 @@ final class StoreTemplate extends JdbcTemplate {
 						.formatted(size, limit),
 					ex);
 		}
-	}
-
-	static String product(JdbcTemplate jdbc) {
-		return String
-			.valueOf(jdbc.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName()));
-	}
-
-	private long packetLimit() {
-		String product = product(this);
-		boolean limited = "MySQL".equals(product) || "MariaDB".equals(product);
-		Long limit = limited ? queryForObject("SELECT @@max_allowed_packet", Long.class) : null;
-		return (limit != null) ? limit : Long.MAX_VALUE;
 	}
 
 	private static long size(List<? extends Object[]> rows, ToLongFunction<byte[]> sizeOfValue) {

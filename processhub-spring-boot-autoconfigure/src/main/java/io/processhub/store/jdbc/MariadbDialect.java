@@ -1,0 +1,35 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc;
+
+/**
+ * The SQL of MariaDB.
+ */
+final class MariadbDialect extends InnodbDialect {
+
+	static final MariadbDialect INSTANCE = new MariadbDialect();
+
+	private MariadbDialect() {
+	}
+
+	@Override
+	public int lockTimeout(int millis) {
+		// The driver pipelines a batch, so a timeout would elapse for each locked row
+		return 0;
+	}
+
+	@Override
+	public String selectSkippingLocked() {
+		// MariaDB fails instead of skipping a row if the lock timeout is zero
+		return "/*M! SET STATEMENT innodb_lock_wait_timeout = 1 FOR */ SELECT ";
+	}
+
+	@Override
+	public String skipLocked() {
+		return "FOR UPDATE /*M!100600 SKIP LOCKED */";
+	}
+
+}
