@@ -25,35 +25,32 @@ public record StoreProperties(@Nullable Type type, @Nullable String application,
 	/**
 	 * Properties of the store in a relational database.
 	 *
-	 * @param initializeSchema When to create missing tables, which happens after Flyway
-	 * and Liquibase have run. With 'never', create them in your own migrations.
-	 * @param schema Location of the script that creates the process table.
-	 * @param platform Value of the '@@platform@@' placeholder in the script location:
-	 * 'h2', 'postgresql', 'mariadb' or 'mysql'. By default it is detected.
+	 * @param initializeSchema When to run the scripts that create and upgrade the tables,
+	 * which happens after Flyway and Liquibase have run. With 'never', run them in your
+	 * own migrations.
 	 * @param tablePrefix Prefix of the table names.
 	 */
 	public record Jdbc(@DefaultValue("always") SchemaInitialization initializeSchema,
-			@DefaultValue("classpath:io/processhub/store/jdbc/schema-@@platform@@.sql") String schema,
-			@Nullable String platform, @DefaultValue("PROCESSHUB_") String tablePrefix) {
+			@DefaultValue("PROCESSHUB_") String tablePrefix) {
 	}
 
 	/**
-	 * When the tables of the store are created.
+	 * When the tables of the store are created and upgraded.
 	 */
 	public enum SchemaInitialization {
 
 		/**
-		 * Create missing tables at every startup.
+		 * Run the missing scripts at startup.
 		 */
 		ALWAYS,
 
 		/**
-		 * Create missing tables at startup, but only in an embedded database.
+		 * Run the missing scripts at startup, but only in an embedded database.
 		 */
 		EMBEDDED,
 
 		/**
-		 * Never create tables, leaving that to the application's own migrations.
+		 * Never run a script, leaving that to the application's own migrations.
 		 */
 		NEVER
 

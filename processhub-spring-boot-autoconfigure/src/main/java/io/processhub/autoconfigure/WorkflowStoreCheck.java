@@ -73,7 +73,6 @@ final class WorkflowStoreCheck {
 		try {
 			// Entries are committed through the message store
 			store.messages();
-			journal.initialize();
 		}
 		catch (UnsupportedOperationException ex) {
 			throw new HubConfigurationException(hub, description, ErrorText.message(ex), ex);

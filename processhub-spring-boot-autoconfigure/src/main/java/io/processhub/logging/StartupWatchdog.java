@@ -80,6 +80,18 @@ public final class StartupWatchdog implements AutoCloseable {
 		return new StartupCall<>(awaited, step).call(INTERVAL, TIMEOUT);
 	}
 
+	/**
+	 * Run a startup step like {@link #call}, but wait for as long as it takes.
+	 * @param awaited what the step is waiting for
+	 * @param step the step
+	 */
+	public static void runWithoutTimeout(String awaited, Runnable step) {
+		new StartupCall<>(awaited, () -> {
+			step.run();
+			return true;
+		}).call(INTERVAL, Duration.ofNanos(Long.MAX_VALUE));
+	}
+
 	private void report(Duration interval, Supplier<String> awaited) {
 		long start = System.nanoTime();
 		try {

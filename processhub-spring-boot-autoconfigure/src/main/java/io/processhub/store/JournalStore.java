@@ -26,16 +26,6 @@ import org.jspecify.annotations.Nullable;
 public interface JournalStore {
 
 	/**
-	 * Prepare the store for writing entries. Called at startup if a process type has a
-	 * journal. The other methods must work without this call, because other nodes or an
-	 * earlier version of the application may have written entries.
-	 * @throws UnsupportedOperationException if entries cannot be written, with a message
-	 * that names the remedy
-	 */
-	default void initialize() {
-	}
-
-	/**
 	 * Append entries that belong to no save, such as the actions of operators. An entry
 	 * is skipped if its process does not exist or has been removed, so that it cannot
 	 * outlive an erasure. To make a retry harmless, an entry is also skipped if a recent

@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
@@ -37,6 +35,7 @@ import io.processhub.store.jdbc.JdbcProcessStore;
 import io.processhub.test.ProcessHubTestAutoConfiguration;
 import io.processhub.test.ProcessHubTester;
 import io.processhub.test.TestHubNode;
+import io.processhub.testing.TestTables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -46,10 +45,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class UnknownFieldsTests {
 
-	private final EmbeddedDatabase database = new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2)
-		.generateUniqueName(true)
-		.addScripts("io/processhub/store/jdbc/schema-h2.sql", "io/processhub/store/jdbc/messages-h2.sql")
-		.build();
+	private final EmbeddedDatabase database = TestTables.h2();
 
 	@BeforeEach
 	void saveWithTheNewRelease() {

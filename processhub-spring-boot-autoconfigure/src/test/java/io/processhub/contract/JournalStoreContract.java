@@ -183,7 +183,6 @@ public abstract class JournalStoreContract extends MessageStoreContract {
 	 * Take processes under the epoch 10.
 	 */
 	protected final void takeAll(String... ids) {
-		journal().initialize();
 		store().take(this.hub,
 				Stream.of(ids)
 					.map((id) -> new TakeRequest(id, 1, 1, 10, "node", new byte[1], TakeCause.STARTED))

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+
 import javax.sql.DataSource;
 
 import org.junit.jupiter.api.AfterAll;
@@ -23,8 +24,6 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.io.ClassPathResource;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.util.StringUtils;
 
 import io.processhub.ProcessHubOperations;
@@ -40,6 +39,7 @@ import io.processhub.store.jdbc.JdbcProcessStore;
 import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTestAutoConfiguration;
 import io.processhub.test.ProcessHubTester;
+import io.processhub.testing.TestTables;
 import io.processhub.testing.transaction.DatabaseCluster;
 import io.processhub.testing.transaction.DatabaseRelay;
 import io.processhub.testing.transaction.TransactionConfiguration;
@@ -191,11 +191,8 @@ class CallCostTests {
 
 		@Bean
 		ProcessStore store(DataSource database) {
-			new ResourceDatabasePopulator(new ClassPathResource("schema-postgresql.sql", JdbcProcessStore.class),
-					new ClassPathResource("messages-postgresql.sql", JdbcProcessStore.class),
-					new ClassPathResource("journal-postgresql.sql", JdbcProcessStore.class))
-				.execute(database);
-			return new JdbcProcessStore(database, database, "PROCESSHUB_", Clock.systemUTC(), null);
+			TestTables.create(database);
+			return new JdbcProcessStore(database, database, "PROCESSHUB_", Clock.systemUTC());
 		}
 
 	}

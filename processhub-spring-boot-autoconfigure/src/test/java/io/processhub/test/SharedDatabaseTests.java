@@ -15,8 +15,6 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 
 import io.processhub.ProcessHubOperations;
 import io.processhub.annotation.Durability;
@@ -29,6 +27,7 @@ import io.processhub.cluster.ClusterName;
 import io.processhub.context.ManagedProcessHubs;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.jdbc.JdbcProcessStore;
+import io.processhub.testing.TestTables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,10 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SharedDatabaseTests {
 
-	private final EmbeddedDatabase database = new EmbeddedDatabaseBuilder().generateUniqueName(true)
-		.setType(EmbeddedDatabaseType.H2)
-		.addScript("io/processhub/store/jdbc/schema-h2.sql")
-		.build();
+	private final EmbeddedDatabase database = TestTables.h2();
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class,

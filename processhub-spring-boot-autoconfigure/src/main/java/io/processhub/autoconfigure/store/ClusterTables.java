@@ -27,9 +27,8 @@ import io.processhub.logging.StartupWatchdog;
 import io.processhub.store.jdbc.Dialect;
 
 /**
- * Creates, checks and opens the node table and the table of member lists, each only when
- * it is requested. Both are in the schema of the process table and have its prefix, so
- * {@link TableOwner} keeps other applications out of them too.
+ * Opens the node table and the table of member lists, each on a connection of its own and
+ * only when it is requested.
  */
 final class ClusterTables implements MemberListProvider, AutoCloseable {
 
@@ -63,15 +62,14 @@ final class ClusterTables implements MemberListProvider, AutoCloseable {
 	}
 
 	/**
-	 * Return whether the database supports the node table, and the cluster is not that of
-	 * a single test context.
+	 * Return whether the cluster is not that of a single test context.
 	 */
 	boolean canDetectOtherNodes() {
 		return !this.temporary;
 	}
 
 	NodeTable openNodeTable() {
-		return open("NODE", JdbcNodeTable.COLUMNS, "the registration of nodes",
+		return open("NODE", "the registration of nodes",
 				(connection, table, clock) -> new JdbcNodeTable(connection, table, clock, this.cluster, url()));
 	}
 
@@ -84,20 +82,18 @@ final class ClusterTables implements MemberListProvider, AutoCloseable {
 		checkLength("processhub.hubs", hub);
 		JdbcMemberListStore lists = this.memberLists;
 		if (lists == null) {
-			lists = open("MEMBER_LIST", JdbcMemberListStore.COLUMNS, "the strategy 'store-quorum'",
+			lists = open("MEMBER_LIST", "the strategy 'store-quorum'",
 					(connection, table, clock) -> new JdbcMemberListStore(connection, table, clock, this.cluster));
 			this.memberLists = lists;
 		}
 		return lists;
 	}
 
-	private <T> T open(String name, String columns, String feature, TableFactory<T> factory) {
+	private <T> T open(String name, String feature, TableFactory<T> factory) {
 		checkLength("processhub.cluster.name", this.cluster);
-		return StartupWatchdog.call("the database, to check the table for " + feature, () -> {
+		return StartupWatchdog.call("the database, to open the table for " + feature, () -> {
 			DatabaseClock clock = clock();
 			String table = QualifiedPrefix.of(this.jdbc, this.properties.tablePrefix()) + name;
-			new OptionalTables(this.dataSource, this.properties, "cluster").require(table, columns, "HEARTBEAT_AT",
-					feature);
 			return factory.create(connect(table, name), table, clock);
 		});
 	}

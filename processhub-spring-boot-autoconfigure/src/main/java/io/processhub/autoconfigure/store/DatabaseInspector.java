@@ -39,8 +39,8 @@ final class DatabaseInspector {
 
 	/**
 	 * Inspect the data source that the application would inject.
-	 * @param requested whether the application has asked for the JDBC store. It may then
-	 * provide a schema for a database that is not supported
+	 * @param requested whether the application has asked for the JDBC store. A read-only
+	 * connection is then left to fail with the error of the database
 	 */
 	static StoreDatabase inspect(ObjectProvider<DataSource> dataSources, boolean requested) {
 		DataSource application = dataSources.getIfUnique();
@@ -74,7 +74,7 @@ final class DatabaseInspector {
 	private static StoreDatabase inspect(Connection connection, boolean requested) throws SQLException {
 		DatabaseMetaData database = connection.getMetaData();
 		String product = database.getDatabaseProductName();
-		if (!requested && !JdbcStores.SUPPORTED.contains(product)) {
+		if (!JdbcStores.SUPPORTED.contains(product)) {
 			return new Unusable("the store does not support " + product,
 					"Use one of %s.".formatted(String.join(", ", JdbcStores.SUPPORTED)));
 		}

@@ -8,7 +8,6 @@ package io.processhub.autoconfigure.store;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 import javax.sql.DataSource;
 
@@ -143,19 +142,13 @@ public final class ProcessStoreAutoConfiguration {
 			StoreProperties store = properties.store();
 			String application = StringUtils.hasText(store.application()) ? store.application()
 					: ApplicationName.of(beanFactory, environment);
-			Clock storeClock = clock.getIfUnique(Clock::systemUTC);
-			Set<String> storedHubs = NameColumnsCheck.storedHubs(properties, beanFactory, environment);
-			return StartupWatchdog.call("the database, to set up the tables of the process store", () -> {
-				ProcessStore created = JdbcStores.create(dataSource, connections.dataSource(), store.jdbc(),
-						application, storeClock);
-				new NameColumnsCheck(PrimaryDataSource.of(dataSource), store.jdbc().tablePrefix()).check(properties,
-						storedHubs);
-				return created;
-			});
+			NameLengthCheck.check(properties, beanFactory, environment);
+			return JdbcStores.create(dataSource, connections.dataSource(), store.jdbc(), application,
+					clock.getIfUnique(Clock::systemUTC));
 		}
 
 		/**
-		 * The store comes first because it checks which application owns the tables.
+		 * The store comes first because it creates the tables and checks their owner.
 		 */
 		@Bean
 		@DependsOn("processHubStore")

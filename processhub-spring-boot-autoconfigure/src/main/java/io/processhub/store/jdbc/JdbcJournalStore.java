@@ -43,8 +43,6 @@ final class JdbcJournalStore implements JournalStore {
 
 	private final IndexedAccess access;
 
-	private final JournalTable table;
-
 	private final StateRows states;
 
 	private final MessageRows messages;
@@ -58,20 +56,14 @@ final class JdbcJournalStore implements JournalStore {
 	private volatile long sweptUntil = Long.MIN_VALUE;
 
 	JdbcJournalStore(JdbcProcessStore processes, JdbcTemplate jdbc, ReadCommittedTransactions transaction,
-			JournalTable table, StateRows states, MessageRows messages) {
+			StateRows states, MessageRows messages) {
 		this.processes = processes;
 		this.jdbc = jdbc;
 		this.transaction = transaction;
 		this.access = new IndexedAccess(transaction);
-		this.table = table;
 		this.states = states;
 		this.messages = messages;
 		this.rows = messages.journal();
-	}
-
-	@Override
-	public void initialize() {
-		this.table.require(this.jdbc);
 	}
 
 	@Override
@@ -113,7 +105,7 @@ final class JdbcJournalStore implements JournalStore {
 	 * @return the entries that may be inserted
 	 */
 	private List<NewMessage> lockProcesses(String hub, List<NewMessage> entries) {
-		if (entries.isEmpty() || !this.table.exists(this.jdbc)) {
+		if (entries.isEmpty()) {
 			return List.of();
 		}
 		List<String> ids = entries.stream().map(NewMessage::processId).distinct().toList();
@@ -128,22 +120,16 @@ final class JdbcJournalStore implements JournalStore {
 	@Override
 	public List<StoredJournalEntry> read(String hub, String processId, long after, boolean newestFirst, int limit,
 			Instant now) {
-		return this.table.exists(this.jdbc)
-				? this.access.read(() -> this.rows.read(this.jdbc, hub, processId, after, newestFirst, limit, now))
-				: List.of();
+		return this.access.read(() -> this.rows.read(this.jdbc, hub, processId, after, newestFirst, limit, now));
 	}
 
 	@Override
 	public boolean delete(String hub, Collection<String> processIds) {
-		return this.table.mayHaveEntries(this.jdbc)
-				&& this.access.changeInIndexOrder(() -> this.rows.deleteOf(this.jdbc, hub, List.copyOf(processIds)));
+		return this.access.changeInIndexOrder(() -> this.rows.deleteOf(this.jdbc, hub, List.copyOf(processIds)));
 	}
 
 	@Override
 	public boolean deleteExpired(Instant now) {
-		if (!this.table.mayHaveEntries(this.jdbc)) {
-			return false;
-		}
 		try {
 			JournalRows.Deletion batch = this.access
 				.changeInIndexOrder(() -> this.rows.deleteExpired(this.jdbc, this.sweptUntil, now.toEpochMilli()));
@@ -160,7 +146,7 @@ final class JdbcJournalStore implements JournalStore {
 	public List<StoredProcess> removeWithJournalIf(String hub, Collection<String> ids,
 			BiPredicate<StoredProcess, Boolean> condition) {
 		return this.processes.removeIf(hub, ids, condition, (current, removed) -> {
-			boolean more = !removed.isEmpty() && this.table.mayHaveEntries(current);
+			boolean more = !removed.isEmpty();
 			while (more) {
 				more = this.rows.deleteOf(current, hub, removed);
 			}

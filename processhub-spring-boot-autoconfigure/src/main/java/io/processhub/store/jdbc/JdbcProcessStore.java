@@ -109,12 +109,10 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	private final JournalStore journal;
 
-	private final @Nullable String noMessages;
-
 	/**
-	 * Create a store without durable messages.
-	 * @param dataSource the database that has the table
-	 * @param tablePrefix the prefix of the table name
+	 * Create a store in tables that a {@code SchemaMigrator} has prepared.
+	 * @param dataSource the database that has the tables
+	 * @param tablePrefix the prefix of the table names
 	 * @param clock the clock for the modification times of rows
 	 */
 	public JdbcProcessStore(DataSource dataSource, String tablePrefix, Clock clock) {
@@ -122,45 +120,14 @@ public final class JdbcProcessStore implements ProcessStore {
 	}
 
 	/**
-	 * Create a store without durable messages that has its own connections.
+	 * Create a store that has its own connections.
 	 * @param dataSource the data source for the store's own statements
 	 * @param applicationDataSource the application's data source for the same database,
 	 * in whose transactions state can be saved
-	 * @param tablePrefix the prefix of the table name
+	 * @param tablePrefix the prefix of the table names
 	 * @param clock the clock for the modification times of rows
 	 */
 	public JdbcProcessStore(DataSource dataSource, DataSource applicationDataSource, String tablePrefix, Clock clock) {
-		this(dataSource, applicationDataSource, tablePrefix, clock,
-				"This JdbcProcessStore was created without a table of messages");
-	}
-
-	/**
-	 * Create a store that can also support durable messages.
-	 * @param dataSource the data source for the store's own statements
-	 * @param applicationDataSource the application's data source for the same database,
-	 * in whose transactions state can be saved
-	 * @param tablePrefix the prefix of the table names
-	 * @param clock the clock for the modification times of rows
-	 * @param noMessages the reason why there is no message table, or {@code null} if
-	 * there is one
-	 */
-	public JdbcProcessStore(DataSource dataSource, DataSource applicationDataSource, String tablePrefix, Clock clock,
-			@Nullable String noMessages) {
-		this(dataSource, applicationDataSource, tablePrefix, clock, noMessages, () -> {
-		});
-	}
-
-	/**
-	 * Create a store that can also create its journal table.
-	 * @param dataSource the data source for the store's own statements
-	 * @param applicationDataSource the application's data source for the same database
-	 * @param tablePrefix the prefix of the table names
-	 * @param clock the clock for the modification times of rows
-	 * @param noMessages the reason why there is no message table, if any
-	 * @param journalInitializer runs at startup if a process type has a journal
-	 */
-	public JdbcProcessStore(DataSource dataSource, DataSource applicationDataSource, String tablePrefix, Clock clock,
-			@Nullable String noMessages, Runnable journalInitializer) {
 		this.applicationDataSource = applicationDataSource;
 		this.jdbc = new StoreTemplate(dataSource);
 		this.transaction = new ReadCommittedTransactions(dataSource, tablePrefix, clock);
@@ -175,17 +142,14 @@ public final class JdbcProcessStore implements ProcessStore {
 		this.takes = new PostgresqlTakes(dataSource, this.transaction, this.table, this.states.acknowledged(), clock);
 		this.passivated = new PassivatedRows(this.jdbc, this.transaction, this.table, clock);
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
-		this.markers = new TransactionMarkers(dataSource, this.table, clock);
+		this.markers = new TransactionMarkers(dataSource, tablePrefix + "TRANSACTION", clock);
 		this.joined = new JoinedWrites(dataSource, tablePrefix + "MESSAGE");
 		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states, keys,
 				new JournalRows(tablePrefix + "JOURNAL"));
 		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, applicationDataSource,
 				tablePrefix + "MESSAGE", this.messageRows, this.batches, this.markers, this.joined, clock);
 		this.requests = new CancellableRequests(tablePrefix + "MESSAGE", this.messageRows);
-		this.noMessages = noMessages;
-		this.journal = new JdbcJournalStore(this, this.jdbc, this.transaction,
-				new JournalTable(tablePrefix + "JOURNAL", journalInitializer, noMessages), this.states,
-				this.messageRows);
+		this.journal = new JdbcJournalStore(this, this.jdbc, this.transaction, this.states, this.messageRows);
 	}
 
 	@Override
@@ -352,7 +316,7 @@ public final class JdbcProcessStore implements ProcessStore {
 	 * Cancel the requests of processes that the current transaction has removed.
 	 */
 	private void cancelRequests(JdbcTemplate jdbc, String hub, Collection<String> ids) {
-		if (this.noMessages == null && !ids.isEmpty()) {
+		if (!ids.isEmpty()) {
 			// The transaction of a projection keeps its planner settings
 			if (jdbc == this.jdbc) {
 				new IndexedAccess(this.transaction).applyTo(jdbc);
@@ -464,9 +428,6 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	@Override
 	public MessageStore messages() {
-		if (this.noMessages != null) {
-			throw new UnsupportedOperationException(this.noMessages);
-		}
 		return this.messages;
 	}
 

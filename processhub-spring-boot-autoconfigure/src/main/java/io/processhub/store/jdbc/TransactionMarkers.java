@@ -22,20 +22,13 @@ import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The rows with which a {@link MarkerTransactionProbe} marks open transactions. They are
- * in the table of processes, which always exists, and belong to no hub. A transaction
- * deletes its marker before it commits, so other connections see a marker only after an
- * implicit commit.
+ * The rows with which a {@link MarkerTransactionProbe} marks open transactions. A
+ * transaction deletes its marker before it commits, so other connections see a marker
+ * only after an implicit commit.
  */
 final class TransactionMarkers {
 
-	/**
-	 * The hub id of marker rows, and the prefix of their process ids. It cannot collide
-	 * with a real id, because no hub id and no process id begins with a blank.
-	 */
-	private static final String HUB = " transaction";
-
-	private static final String BY_ID = " WHERE PROCESS_ID = ? AND HUB_ID = '" + HUB + "'";
+	private static final String BY_ID = " WHERE ID = ?";
 
 	/**
 	 * The age at which a marker counts as abandoned, which is longer than any transaction
@@ -67,7 +60,7 @@ final class TransactionMarkers {
 	}
 
 	static String nextId() {
-		return HUB + " " + UUID.randomUUID();
+		return UUID.randomUUID().toString();
 	}
 
 	/**
@@ -79,9 +72,7 @@ final class TransactionMarkers {
 	}
 
 	private String insertStatement() {
-		return "INSERT INTO " + this.table + " (PROCESS_ID, HUB_ID, SLOT, PHASE, INCARNATION, EPOCH, REVISION, "
-				+ "NODE_NAME, FORMAT, SPEC, STATE_VERSION, CHANGED_AT) VALUES (?, '" + HUB
-				+ "', 0, 3, 0, 0, ?, '', 1, '', 0, ?)";
+		return "INSERT INTO " + this.table + " (ID, WRITES, STARTED_AT) VALUES (?, ?, ?)";
 	}
 
 	/**
@@ -89,8 +80,8 @@ final class TransactionMarkers {
 	 * @return whether the marker exists, and had the given number of writes
 	 */
 	boolean increment(Connection connection, String id, long writes) throws SQLException {
-		return update(connection, "UPDATE " + this.table + " SET REVISION = REVISION + 1" + BY_ID + " AND REVISION = ?",
-				id, writes) == 1;
+		return update(connection, "UPDATE " + this.table + " SET WRITES = WRITES + 1" + BY_ID + " AND WRITES = ?", id,
+				writes) == 1;
 	}
 
 	/**
@@ -101,8 +92,7 @@ final class TransactionMarkers {
 	 * @see #increment(Connection, String, long)
 	 */
 	boolean incrementWithoutGapLock(Connection connection, String id, long writes) throws SQLException {
-		String upsert = insertStatement()
-				+ " ON DUPLICATE KEY UPDATE REVISION = IF(REVISION = ?, REVISION + 1, REVISION)";
+		String upsert = insertStatement() + " ON DUPLICATE KEY UPDATE WRITES = IF(WRITES = ?, WRITES + 1, WRITES)";
 		if (update(connection, upsert, id, PLACEHOLDER, this.clock.millis(), writes) == UPDATED_BY_UPSERT) {
 			return true;
 		}
@@ -115,14 +105,14 @@ final class TransactionMarkers {
 	 * @return whether the marker existed, and had the given number of writes
 	 */
 	boolean delete(Connection connection, String id, long writes) throws SQLException {
-		return update(connection, "DELETE FROM " + this.table + BY_ID + " AND REVISION = ?", id, writes) == 1;
+		return update(connection, "DELETE FROM " + this.table + BY_ID + " AND WRITES = ?", id, writes) == 1;
 	}
 
 	/**
 	 * Return the number of writes of a marker, or {@code null} if it does not exist.
 	 */
 	@Nullable Long find(Connection connection, String id) throws SQLException {
-		try (PreparedStatement query = connection.prepareStatement("SELECT REVISION FROM " + this.table + BY_ID)) {
+		try (PreparedStatement query = connection.prepareStatement("SELECT WRITES FROM " + this.table + BY_ID)) {
 			query.setString(1, id);
 			try (ResultSet row = query.executeQuery()) {
 				return row.next() ? row.getLong(1) : null;
@@ -150,8 +140,7 @@ final class TransactionMarkers {
 	 * commit.
 	 */
 	void deleteAbandoned(JdbcTemplate jdbc, ReadCommittedTransactions transaction) {
-		List<Object[]> ids = transaction.read(() -> jdbc.query(
-				"SELECT PROCESS_ID FROM " + this.table + " WHERE PROCESS_ID LIKE '" + HUB + " %' AND CHANGED_AT < ?",
+		List<Object[]> ids = transaction.read(() -> jdbc.query("SELECT ID FROM " + this.table + " WHERE STARTED_AT < ?",
 				(row, number) -> new Object[] { row.getString(1) }, this.clock.millis() - MAX_AGE.toMillis()));
 		if (!ids.isEmpty()) {
 			transaction.executeWithoutResult((status) -> jdbc.batchUpdate("DELETE FROM " + this.table + BY_ID, ids));

@@ -10,34 +10,23 @@ import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.processhub.autoconfigure.StoreProperties;
-import io.processhub.cluster.MemberListStore;
-import io.processhub.cluster.MemberListStore.Entry;
-import io.processhub.cluster.NodeTable;
-import io.processhub.cluster.NodeTable.Node;
-import io.processhub.cluster.NodeTable.Row;
-import io.processhub.testing.TcpProxy;
-import io.processhub.testing.transaction.DatabaseRelay;
-import io.processhub.testing.transaction.DatabaseRelay.Moment;
-import io.processhub.testing.transaction.TestDatabase;
-import io.processhub.testing.transaction.TransactionSetup;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,6 +42,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+import io.processhub.autoconfigure.StoreProperties;
+import io.processhub.cluster.MemberListStore;
+import io.processhub.cluster.MemberListStore.Entry;
+import io.processhub.cluster.NodeTable;
+import io.processhub.cluster.NodeTable.Node;
+import io.processhub.cluster.NodeTable.Row;
+import io.processhub.store.jdbc.migration.SchemaMigrator;
+import io.processhub.testing.TcpProxy;
+import io.processhub.testing.TestTables;
+import io.processhub.testing.transaction.DatabaseRelay;
+import io.processhub.testing.transaction.DatabaseRelay.Moment;
+import io.processhub.testing.transaction.TestDatabase;
+import io.processhub.testing.transaction.TransactionSetup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -159,6 +162,7 @@ class ClusterTablesTests {
 		@BeforeAll
 		void createDatabase() {
 			this.database = this.setup.createDatabase();
+			TestTables.create(Objects.requireNonNull(this.database.jdbc().getDataSource()));
 		}
 
 		@BeforeEach
@@ -221,6 +225,7 @@ class ClusterTablesTests {
 
 		@Test
 		void otherClustersExcludeThoseOfTestContexts() {
+			new SchemaMigrator(pool(), "SHARED_", Clock.systemUTC()).migrate(null);
 			String first = this.cluster;
 			tables(pool(), "SHARED_").openNodeTable().register(NODE);
 			this.cluster = "test-" + UUID.randomUUID();
@@ -305,40 +310,6 @@ class ClusterTablesTests {
 			assertThat(join(listsWithVersionOne(pool).heartbeat("hub", 1))).isTrue();
 		}
 
-		@Test
-		void nodesThatStartTogetherCreateTheTablesWithTheirPrefix() {
-			List<CompletableFuture<NodeTable>> starts = Stream.generate(() -> tables(pool(), "SHOP_"))
-				.limit(3)
-				.toList()
-				.stream()
-				.map((tables) -> CompletableFuture.supplyAsync(tables::openNodeTable,
-						(task) -> new Thread(task).start()))
-				.toList();
-			starts.forEach((start) -> start.join().register(NODE));
-			assertThat(this.database.jdbc().queryForList("SELECT NODE_ID FROM SHOP_NODE", String.class))
-				.containsExactly("b");
-		}
-
-		@ParameterizedTest
-		@ValueSource(strings = { "SELECT", "INSERT", "UPDATE", "DELETE" })
-		void missingPrivilegeFailsTheStartWithTheRemedy(String missing) {
-			tables(pool()).openNodeTable();
-			String user = "u" + UUID.randomUUID().toString().substring(0, 8);
-			String account = isInnodb() ? user + "@'127.0.0.1'" : user;
-			this.database.jdbc()
-				.execute("CREATE USER " + account + (isInnodb() ? " IDENTIFIED BY" : " PASSWORD") + " 'secret'");
-			this.database.jdbc().execute("GRANT SELECT, INSERT, UPDATE, DELETE ON PROCESSHUB_NODE TO " + account);
-			HikariDataSource pool = pool();
-			pool.setJdbcUrl(this.database.url().replaceAll("user=\\w+&?|;DB_CLOSE_DELAY=-1", ""));
-			pool.setUsername(user);
-			pool.setPassword("secret");
-			tables(pool).openNodeTable().register(NODE);
-			this.database.jdbc().execute("REVOKE " + missing + " ON PROCESSHUB_NODE FROM " + account);
-			assertThatExceptionOfType(RuntimeException.class).isThrownBy(tables(pool)::openNodeTable)
-				.withMessageContaining("PROCESSHUB_NODE")
-				.withMessageContaining("grant SELECT, INSERT, UPDATE and DELETE");
-		}
-
 		private void shiftHeartbeats(String table, int millis) {
 			this.database.jdbc().update("UPDATE PROCESSHUB_" + table + " SET HEARTBEAT_AT = HEARTBEAT_AT + ?", millis);
 		}
@@ -384,8 +355,7 @@ class ClusterTablesTests {
 
 		private ClusterTables tables(DataSource pool, String prefix) {
 			ClusterTables tables = new ClusterTables(pool,
-					new StoreProperties.Jdbc(StoreProperties.SchemaInitialization.ALWAYS, "", null, prefix),
-					this.cluster, false);
+					new StoreProperties.Jdbc(StoreProperties.SchemaInitialization.ALWAYS, prefix), this.cluster, false);
 			this.resources.push(tables);
 			return tables;
 		}

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.mockito.BDDMockito;
 import org.mockito.Mockito;
@@ -55,6 +54,7 @@ import io.processhub.annotation.ProcessState;
 import io.processhub.autoconfigure.LoopbackCluster;
 import io.processhub.autoconfigure.StoreDatabase;
 import io.processhub.store.ProcessStore;
+import io.processhub.testing.TestTables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -121,8 +121,8 @@ class DefaultStoreTests {
 					}, (definition) -> definition.setLazyInit(true))
 			.run((context) -> assertThat(context).hasSingleBean(ProcessStore.class));
 		assertThat(seen).isEmpty();
-		assertThat(tables()).containsOnly("PROCESSHUB_PROCESS", "PROCESSHUB_MESSAGE", "PROCESSHUB_NODE",
-				"PROCESSHUB_MEMBER_LIST");
+		assertThat(tables()).contains("PROCESSHUB_SCHEMA", "PROCESSHUB_PROCESS", "PROCESSHUB_MESSAGE",
+				"PROCESSHUB_JOURNAL", "PROCESSHUB_NODE", "PROCESSHUB_MEMBER_LIST");
 	}
 
 	@Test
@@ -134,7 +134,8 @@ class DefaultStoreTests {
 				start.get();
 			}
 		}
-		assertThat(tables()).hasSize(4);
+		assertThat(this.jdbc.queryForList("SELECT VERSION = DATA_VERSION FROM PROCESSHUB_SCHEMA", Boolean.class))
+			.containsExactly(true);
 	}
 
 	@Test
@@ -143,14 +144,12 @@ class DefaultStoreTests {
 		withUser("guest").run((context) -> assertThat(context).hasSingleBean(ProcessStore.class));
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "PROCESS,schema", "MESSAGE,messages", "NODE,cluster" })
-	void tableThatCannotBeCreatedFailsTheStartAndItsScriptIsNamed(String table, String script) {
-		createAsOwner();
-		this.jdbc.execute("DROP TABLE PROCESSHUB_" + table);
+	@Test
+	void scriptThatTheUserMayNotRunFailsTheStartAndIsNamed() {
+		TestTables.createOld(this.owner);
+		createGuest();
 		withUser("guest").run((context) -> assertThat(context).getFailure()
-			.hasMessageContainingAll("PROCESSHUB_" + table,
-					"classpath:io/processhub/store/jdbc/" + script + "-h2.sql"));
+			.hasMessageContainingAll("R__processhub_002_owner.sql", "classpath:io/processhub/store/jdbc/migration/h2"));
 	}
 
 	@ParameterizedTest
@@ -202,9 +201,13 @@ class DefaultStoreTests {
 		}
 	}
 
-	private void createAsOwner() {
+	private void createGuest() {
 		this.jdbc
 			.execute("CREATE USER GUEST PASSWORD ''; GRANT SELECT, INSERT, UPDATE, DELETE ON SCHEMA PUBLIC TO GUEST");
+	}
+
+	private void createAsOwner() {
+		createGuest();
 		withUser("owner").run((context) -> assertThat(context).hasNotFailed());
 	}
 

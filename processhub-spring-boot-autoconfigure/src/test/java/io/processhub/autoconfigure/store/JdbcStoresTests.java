@@ -26,8 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class JdbcStoresTests {
 
 	private static final StoreProperties.Jdbc PROPERTIES = new StoreProperties.Jdbc(
-			StoreProperties.SchemaInitialization.ALWAYS, "classpath:io/processhub/store/jdbc/schema-h2.sql", "h2",
-			"PROCESSHUB_");
+			StoreProperties.SchemaInitialization.ALWAYS, "PROCESSHUB_");
 
 	private final SingleConnectionDataSource database = new SingleConnectionDataSource("jdbc:h2:mem:", true);
 

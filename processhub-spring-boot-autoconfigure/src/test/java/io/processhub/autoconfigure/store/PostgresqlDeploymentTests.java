@@ -179,7 +179,7 @@ class PostgresqlDeploymentTests {
 	@Test
 	void savesThatAPromotedStandbyLacksAreLogged(CapturedOutput output) {
 		DriverManagerDataSource address = direct(this.primary);
-		ProcessStore store = new JdbcProcessStore(address, address, "PROCESSHUB_", Clock.systemUTC(), null);
+		ProcessStore store = new JdbcProcessStore(address, address, "PROCESSHUB_", Clock.systemUTC());
 		take(store, 1, "intact", "saved", "handled", "joined", "woken");
 		store.save(HUB, List.of(state("intact", 1)));
 		try (DatabaseServer promoted = this.primary.standby()) {

@@ -166,7 +166,7 @@ class ProcessStoreAutoConfigurationTests {
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.satisfies((cause) -> assertThat(context.getStartupFailure()).hasStackTraceContaining(
-						"The table PROCESSHUB_PROCESS of the process store is missing, or cannot be read: ")));
+						"The table PROCESSHUB_SCHEMA of the process store is missing, or cannot be read: ")));
 	}
 
 	@Test
@@ -178,10 +178,10 @@ class ProcessStoreAutoConfigurationTests {
 					"spring.datasource.password=guest")
 			.withPropertyValues(asDocumented())
 			.run((context) -> assertThat(context).getFailure()
-				.hasStackTraceContaining("The table PROCESSHUB_PROCESS of the process store cannot be created: "
-						+ "Not enough rights for object \"PUBLIC\"")
 				.hasStackTraceContaining(
-						"Let the database user create tables, or run the scripts classpath:io/processhub/store/jdbc/schema-h2.sql"));
+						"R__processhub_000_version.sql has failed: Not enough rights for object \"PUBLIC\"")
+				.hasStackTraceContaining(
+						"Let the database user create and alter the tables, or run the scripts in classpath:io/processhub/store/jdbc/migration/h2"));
 	}
 
 	@ParameterizedTest

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -22,9 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
@@ -33,6 +32,7 @@ import io.processhub.store.jdbc.JdbcProcessStore;
 import io.processhub.testing.DatabaseServer;
 import io.processhub.testing.TcpProxy;
 import io.processhub.testing.TcpProxy.Trouble;
+import io.processhub.testing.TestTables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.AdditionalAnswers.delegatesTo;
@@ -65,8 +65,7 @@ class StoreConnectionsTests {
 				application.setConnectionTimeout(CONNECTING.toMillis());
 				application.setJdbcUrl(server.url().replace(":" + port, ":" + proxy.port()));
 				try (StoreConnections connections = StoreConnections.to(application, TABLE, Duration.ofSeconds(1))) {
-					String script = "io/processhub/store/jdbc/schema-%s.sql".formatted(server.url().split(":")[1]);
-					new ResourceDatabasePopulator(new ClassPathResource(script)).execute(application);
+					TestTables.create(application);
 					DataSource silenced = beforeCommit(connections.dataSource(), () -> proxy.have(Trouble.SILENCE));
 					assertThat(CompletableFuture.runAsync(() -> take(silenced, 2))).failsWithin(LONG);
 					// Tries to connect

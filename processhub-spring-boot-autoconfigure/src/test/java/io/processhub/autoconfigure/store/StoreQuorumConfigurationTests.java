@@ -10,8 +10,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -88,17 +86,6 @@ class StoreQuorumConfigurationTests {
 			.withPropertyValues(STRATEGY)
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContaining("Give the application a DataSource"));
-	}
-
-	@ParameterizedTest
-	@CsvSource({ DISCOVERY + ", PROCESSHUB_NODE", STRATEGY + ", PROCESSHUB_MEMBER_LIST" })
-	void missingTableFailsTheStartWithTheRemedy(String property, String table) {
-		this.store.run((context) -> assertThat(context).hasNotFailed());
-		this.database.jdbc().execute("DROP TABLE " + table);
-		this.database.application()
-			.withPropertyValues(property, "processhub.store.jdbc.initialize-schema=never")
-			.run((context) -> assertThat(context).getFailure()
-				.hasMessageContainingAll(table, "io/processhub/store/jdbc/cluster-h2.sql", "to 'always'"));
 	}
 
 	@Test

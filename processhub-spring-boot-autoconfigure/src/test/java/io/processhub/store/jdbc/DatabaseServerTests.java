@@ -31,22 +31,16 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.init.DatabasePopulatorUtils;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import io.processhub.store.EntryRefusedException;
 import io.processhub.store.HandledMessage;
-import io.processhub.store.JournalStore;
 import io.processhub.store.KeyedMessages;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
@@ -58,6 +52,7 @@ import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 import io.processhub.testing.DatabaseServer;
+import io.processhub.testing.TestTables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -76,23 +71,6 @@ class DatabaseServerTests {
 		@Override
 		DatabaseServer start() {
 			return DatabaseServer.postgresql();
-		}
-
-		@ParameterizedTest
-		@ValueSource(strings = { "references", "select" })
-		void unusedJournalTableNeedsNoPrivileges(String privilege) {
-			new JdbcTemplate(database()).execute("""
-					CREATE USER may_%1$s; TRUNCATE PROCESSHUB_JOURNAL; GRANT %1$s ON PROCESSHUB_JOURNAL TO may_%1$s;
-					GRANT ALL ON PROCESSHUB_PROCESS TO may_%1$s""".formatted(privilege));
-			String url = ((HikariDataSource) database()).getJdbcUrl().replace("user=postgres", "user=may_" + privilege);
-			JournalStore journal = new JdbcProcessStore(new DriverManagerDataSource(url), "PROCESSHUB_",
-					Clock.systemUTC())
-				.journal();
-			takeAll("a");
-			assertThat(journal.removeWithJournalIf(journalHub(), List.of("a"), (process, passivated) -> true))
-				.hasSize(1);
-			assertThat(journal.delete(journalHub(), List.of("a"))).isFalse();
-			assertThat(journal.deleteExpired(Instant.now())).isFalse();
 		}
 
 		@Test
@@ -250,10 +228,7 @@ class DatabaseServerTests {
 		void create() {
 			this.server = start();
 			this.database.setJdbcUrl(this.server.url());
-			String script = "io/processhub/store/jdbc/schema-%s.sql".formatted(this.server.url().split(":")[1]);
-			DatabasePopulatorUtils.execute(new ResourceDatabasePopulator(new ClassPathResource(script),
-					new ClassPathResource(script.replace("schema-", "messages-")),
-					new ClassPathResource(script.replace("schema-", "journal-"))), this.database);
+			TestTables.create(this.database);
 		}
 
 		@Test

@@ -18,13 +18,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
-import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
+
+import io.processhub.testing.TestTables;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests for {@link JdbcProcessStore} on H2.
@@ -36,12 +34,7 @@ class JdbcProcessStoreTests extends JdbcStoreContract {
 
 	@BeforeAll
 	static void create() {
-		database = new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2)
-			.generateUniqueName(true)
-			.addScript("io/processhub/store/jdbc/schema-h2.sql")
-			.addScript("io/processhub/store/jdbc/messages-h2.sql")
-			.addScript("io/processhub/store/jdbc/journal-h2.sql")
-			.build();
+		database = TestTables.h2();
 	}
 
 	@AfterAll
@@ -62,15 +55,6 @@ class JdbcProcessStoreTests extends JdbcStoreContract {
 		assertThat(ids()).contains(ids);
 		store().forgetRemoved(HUB, Duration.ZERO);
 		assertThat(ids()).doesNotContain(ids);
-	}
-
-	@Test
-	void missingJournalTableIsRefusedWithItsScript() {
-		ApplicationContextRunner application = application(database, "MIGRATED_");
-		application.run((context) -> assertThat(context).hasNotFailed());
-		application.withPropertyValues("processhub.store.jdbc.initialize-schema=never")
-			.run((context) -> assertThatThrownBy(context.getBean(JdbcProcessStore.class).journal()::initialize)
-				.hasMessageContainingAll("MIGRATED_JOURNAL", "@HubProcess(journal)", "journal-h2.sql", "Flyway"));
 	}
 
 	/**

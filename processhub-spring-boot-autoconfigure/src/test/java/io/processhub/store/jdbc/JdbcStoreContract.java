@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -42,7 +41,6 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
 import io.processhub.contract.JournalStoreContract;
-import io.processhub.store.JournalStore;
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
@@ -59,7 +57,6 @@ import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
@@ -81,7 +78,7 @@ abstract class JdbcStoreContract extends JournalStoreContract {
 
 	@Override
 	protected ProcessStore store() {
-		return new JdbcProcessStore(database(), database(), "PROCESSHUB_", Clock.systemUTC(), null);
+		return new JdbcProcessStore(database(), database(), "PROCESSHUB_", Clock.systemUTC());
 	}
 
 	@ParameterizedTest
@@ -121,30 +118,6 @@ abstract class JdbcStoreContract extends JournalStoreContract {
 			assertThat(store.take(HUB, List.of(request))).singleElement().matches((taken) -> taken.state() != null);
 			assertThat(store.processes(HUB, 7, 7)).extracting(StoredProcess::node).containsExactly("東京-1");
 			assertThat(store.messages().recipients(HUB, "", 1).items()).isEmpty();
-		});
-		assertThatExceptionOfType(DataAccessException.class).as("there is one")
-			.isThrownBy(() -> jdbc.execute("CREATE INDEX ph_PROCESS_WAKE ON shop.ph_PROCESS (HUB_ID)"));
-	}
-
-	@Test
-	void journalTableIsCreatedOnDemandAndFoundByRunningNodes() {
-		String prefix = "shop.j" + UUID.randomUUID().toString().substring(0, 8) + "_";
-		new JdbcTemplate(database()).execute("CREATE SCHEMA IF NOT EXISTS shop");
-		application(database(), prefix).run((context) -> {
-			JdbcProcessStore store = context.getBean(JdbcProcessStore.class);
-			JournalStore other = new JdbcProcessStore(database(), database(), prefix, Clock.systemUTC(), null)
-				.journal();
-			assertThat(other.read(HUB, "a", 0, true, 1, Instant.EPOCH)).isEmpty();
-			assertThat(other.delete(HUB, List.of("a"))).isFalse();
-			assertThat(other.deleteExpired(Instant.EPOCH)).isFalse();
-			assertThatExceptionOfType(UnsupportedOperationException.class).isThrownBy(other::initialize)
-				.withMessageContaining(prefix + "JOURNAL is missing");
-			store.journal().initialize();
-			store.take(HUB, List.of(new TakeRequest("a", 7, 1, 10, "node", new byte[0], TakeCause.STARTED)));
-			store.messages().save(HUB, List.of(journaled("a", 10, 1, "1")));
-			assertThat(other.read(HUB, "a", 0, true, 1, Instant.EPOCH)).hasSize(1);
-			other.delete(HUB, List.of("a"));
-			assertThat(store.journal().read(HUB, "a", 0, true, 1, Instant.EPOCH)).isEmpty();
 		});
 	}
 

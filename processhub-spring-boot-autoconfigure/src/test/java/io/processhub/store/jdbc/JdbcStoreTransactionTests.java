@@ -44,15 +44,12 @@ import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.jdbc.datasource.init.DatabasePopulatorUtils;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -71,6 +68,7 @@ import io.processhub.store.StoreTransaction;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
+import io.processhub.testing.TestTables;
 import io.processhub.testing.transaction.DatabaseRelay;
 import io.processhub.testing.transaction.DatabaseRelay.Moment;
 import io.processhub.testing.transaction.EmbeddedSetups;
@@ -148,9 +146,7 @@ class JdbcStoreTransactionTests {
 			this.database = this.setup.createDatabase();
 			this.relay = this.setup.isEmbedded() ? null : new DatabaseRelay(this.database);
 			this.url = (this.relay != null) ? this.relay.url() : this.database.url();
-			String script = "io/processhub/store/jdbc/schema-%s.sql".formatted(this.url.split(":")[1]);
-			DatabasePopulatorUtils.execute(new ResourceDatabasePopulator(new ClassPathResource(script),
-					new ClassPathResource(script.replace("schema-", "messages-"))), direct());
+			TestTables.create(direct());
 			this.context = application(UnaryOperator.identity());
 		}
 
@@ -958,9 +954,8 @@ class JdbcStoreTransactionTests {
 		}
 
 		private int markers() {
-			return this.database.jdbc()
-				.queryForList("SELECT PROCESS_ID FROM PROCESSHUB_PROCESS WHERE HUB_ID = ' transaction'")
-				.size();
+			return this.setup.isPostgresql() ? 0
+					: this.database.jdbc().queryForList("SELECT ID FROM PROCESSHUB_TRANSACTION").size();
 		}
 
 		private void assertCommitted() {
@@ -1044,7 +1039,7 @@ class JdbcStoreTransactionTests {
 
 		private JdbcProcessStore store(@Nullable DataSource ofTransactions) {
 			return new JdbcProcessStore(direct(), Objects.requireNonNull(ofTransactions), "PROCESSHUB_",
-					Clock.systemUTC(), null);
+					Clock.systemUTC());
 		}
 
 		private ConfigurableApplicationContext application(UnaryOperator<DataSource> proxy, String... properties) {

@@ -39,12 +39,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
@@ -67,6 +65,7 @@ import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
 import io.processhub.testing.DatabaseServer;
+import io.processhub.testing.TestTables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -111,10 +110,8 @@ class PostgresqlBatchesTests {
 
 	@BeforeEach
 	void createTables() {
-		this.jdbc.execute("DROP TABLE IF EXISTS PROCESSHUB_PROCESS, PROCESSHUB_MESSAGE");
-		new ResourceDatabasePopulator(new ClassPathResource("schema-postgresql.sql", JdbcProcessStore.class),
-				new ClassPathResource("messages-postgresql.sql", JdbcProcessStore.class))
-			.execute(this.pool);
+		this.jdbc.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+		TestTables.create(this.pool);
 		this.jdbc.execute(
 				"ALTER TABLE PROCESSHUB_PROCESS SET (autovacuum_enabled = off); ALTER TABLE PROCESSHUB_MESSAGE SET (autovacuum_enabled = off)");
 		this.store = store(this.pool);
@@ -422,7 +419,7 @@ class PostgresqlBatchesTests {
 		AtomicLong millis = new AtomicLong();
 		InstantSource clock = () -> Instant.ofEpochMilli(millis.get());
 		MessageStore messages = new JdbcProcessStore(this.pool, this.pool, "PROCESSHUB_",
-				clock.withZone(ZoneOffset.UTC), null)
+				clock.withZone(ZoneOffset.UTC))
 			.messages();
 		try (Connection backup = new DriverManagerDataSource(this.server.url()).getConnection()) {
 			backup.prepareStatement("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1").execute();
@@ -464,7 +461,7 @@ class PostgresqlBatchesTests {
 	}
 
 	private static ProcessStore store(DataSource database) {
-		return new JdbcProcessStore(database, database, "PROCESSHUB_", Clock.systemUTC(), null);
+		return new JdbcProcessStore(database, database, "PROCESSHUB_", Clock.systemUTC());
 	}
 
 	private void take(Stream<String> ids) {

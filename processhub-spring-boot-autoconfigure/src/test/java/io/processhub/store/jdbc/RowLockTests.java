@@ -219,8 +219,7 @@ class RowLockTests {
 		void outcomeOfAnUncertainCommitIsKnownOnceItsTransactionHasEnded(boolean committed) throws SQLException {
 			DataSource pool = this.jdbc.getDataSource();
 			DataSource database = mock(DataSource.class, delegatesTo(pool));
-			MessageStore other = new JdbcProcessStore(database, database, "PROCESSHUB_", Clock.systemUTC(), null)
-				.messages();
+			MessageStore other = new JdbcProcessStore(database, database, "PROCESSHUB_", Clock.systemUTC()).messages();
 			other.add(this.hub, List.of());
 			try (Connection connection = pool.getConnection()) {
 				willReturn(lostAtCommit(connection)).willAnswer(delegatesTo(pool)).given(database).getConnection();
