@@ -53,6 +53,17 @@ public record Reminders(Map<String, Reminder> byName) {
 		return this.byName.keySet().stream().allMatch(ProcessResult::isReminderName);
 	}
 
+	public boolean hasOpenRequests() {
+		return hasNumberedRequests() || this.byName.keySet().stream().anyMatch(OpenRequest::isReminderName);
+	}
+
+	/**
+	 * Return whether a reminder is due at or before a time in epoch milliseconds.
+	 */
+	public boolean isAnyDueBy(long time) {
+		return this.byName.values().stream().anyMatch((reminder) -> reminder.due() <= time);
+	}
+
 	boolean hasNumberedRequests() {
 		return this.byName.containsKey(NumberedRequests.REMINDER_NAME);
 	}

@@ -61,6 +61,16 @@ final class Cell extends StoppableCell {
 	private int lastActiveAt;
 
 	/**
+	 * Whether the process was started for a reminder or a durable message.
+	 */
+	private boolean woken;
+
+	/**
+	 * Whether the process has handled anything other than reminders and durable messages.
+	 */
+	private boolean called;
+
+	/**
 	 * Whether message handling is blocked, because another instance took over the process
 	 * while this JVM was paused. The block lasts until the process is stopped or
 	 * replaced.
@@ -641,6 +651,31 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
+	 * Record that the process is about to handle a message. The tick of a timer does not
+	 * postpone the passivation.
+	 * @param nanos the current value of the monotonic clock
+	 */
+	void recordActivity(Envelope message, long nanos) {
+		this.called |= !(message instanceof ReminderTick || message instanceof DurableDelivery);
+		if (!(message instanceof InstanceTimer)) {
+			recordActivity(nanos);
+		}
+	}
+
+	synchronized void markWoken() {
+		this.woken = type().isStored();
+	}
+
+	/**
+	 * Return whether a stored process is active only because of reminders and durable
+	 * messages.
+	 */
+	synchronized boolean isWokenOnly() {
+		Instance running = instance();
+		return this.woken && !this.called && running != null && !running.hasTimers() && !running.hasSubscribers();
+	}
+
+	/**
 	 * Return whether the process has been idle for long enough to be passivated. A
 	 * process whose reminders exist only in memory is never passivated.
 	 * @param now the current value of the monotonic clock
@@ -653,6 +688,9 @@ final class Cell extends StoppableCell {
 		}
 		Duration idle = onDemand.idleTime(spec(), running.hasTimers(),
 				reminders().get(ProcessResult.REMINDER_NAME) != null);
+		if (idle != null && isWokenOnly()) {
+			idle = OnDemand.idleTimeAfterWake(idle, reminders(), this.context.scheduler.sharedTimeMillis());
+		}
 		int ticks = (int) Math.floorDiv(now, NANOS_PER_TICK) - this.lastActiveAt;
 		if (idle == null || ticks * NANOS_PER_TICK < TimeUnit.NANOSECONDS.convert(idle)) {
 			return false;

@@ -215,7 +215,7 @@ final class HandlerInvocation {
 			Outcome stored = this.idempotentCall.replay(this.envelope, lookup);
 			if (stored != null) {
 				this.earlier = stored;
-				this.cell.recordActivity(startedAt);
+				this.cell.recordActivity(this.envelope, startedAt);
 				return stored.isFromHandler() ? finishOrAwait(call(handler, message), startedAt) : stored;
 			}
 		}
@@ -236,9 +236,7 @@ final class HandlerInvocation {
 			// the handler count as slow
 			startedAt = this.context.scheduler.nanoTime();
 		}
-		if (!(this.envelope instanceof InstanceTimer)) {
-			this.cell.recordActivity(startedAt);
-		}
+		this.cell.recordActivity(this.envelope, startedAt);
 		this.turn.collectSent(this.persistence.beforeMessage());
 		if (this.envelope instanceof ReminderTick reminder) {
 			reminder.begin();

@@ -321,6 +321,17 @@ public final class ProcessSupervisor {
 	}
 
 	/**
+	 * Record that a process has been started for a reminder or a durable message, so that
+	 * it is passivated soon unless it is also used in other ways.
+	 */
+	public void markWoken(String id) {
+		Cell cell = this.context.cells.get(id);
+		if (cell != null) {
+			cell.markWoken();
+		}
+	}
+
+	/**
 	 * Return the ids of the processes that have been idle for long enough to be
 	 * passivated.
 	 */

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -369,8 +370,14 @@ public final class LocalStart {
 				marks.release(id);
 			}
 		};
+		Consumer<String> onStarted = (id) -> {
+			if (request.isWake()) {
+				this.supervisor.markWoken(id);
+			}
+			started.add(id);
+		};
 		CompletionStage<Map<String, Throwable>> activated = this.activator.activateNew(claimed.values(),
-				request.activating() ? ProcessStart.WOKEN : ProcessStart.CREATED, started::add, listener);
+				request.activating() ? ProcessStart.WOKEN : ProcessStart.CREATED, onStarted, listener);
 		if (request.forMessages()) {
 			this.demand.deliverIfSlow(List.copyOf(claimed.keySet()), activated);
 		}

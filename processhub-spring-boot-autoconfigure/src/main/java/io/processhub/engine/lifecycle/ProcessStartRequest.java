@@ -35,6 +35,14 @@ public record ProcessStartRequest(long token, int hops, boolean checkExisting, L
 		this(token, hops, checkExisting, specs, retrying, activating, false);
 	}
 
+	/**
+	 * Return whether the request is for reminders or durable messages, which can wait in
+	 * the store, rather than for a caller.
+	 */
+	boolean isWake() {
+		return this.activating || this.forMessages;
+	}
+
 	int size() {
 		return this.specs.size();
 	}

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.PatternMatchUtils;
 
 import io.processhub.directory.StoredSpec;
+import io.processhub.state.Reminders;
 
 /**
  * The settings for the lazy activation and the passivation of the processes of a type
@@ -32,6 +33,13 @@ public record OnDemand(String pattern, @Nullable Duration idle, @Nullable Durati
 	private static final Duration DEFAULT_IDLE = Duration.ofMinutes(15);
 
 	private static final Duration IDLE_AFTER_RESULT = Duration.ofSeconds(10);
+
+	private static final Duration IDLE_AFTER_WAKE = Duration.ofSeconds(10);
+
+	/**
+	 * How long a woken process stays active for a reminder or an outcome that it expects.
+	 */
+	private static final Duration EXPECTED_WITHIN = Duration.ofMinutes(1);
 
 	public OnDemand(String pattern, @Nullable Duration idle, @Nullable Duration expireAfter) {
 		this(pattern, idle, expireAfter, false);
@@ -58,6 +66,21 @@ public record OnDemand(String pattern, @Nullable Duration idle, @Nullable Durati
 			return null;
 		}
 		return (hasResult && !hasTimers && IDLE_AFTER_RESULT.compareTo(this.idle) < 0) ? IDLE_AFTER_RESULT : this.idle;
+	}
+
+	/**
+	 * Shorten the idle time of a process that only reminders and durable messages have
+	 * activated. Such a process is rarely needed again soon, unless it has an open
+	 * request or its next reminder is near.
+	 * @param idle the idle time of other processes
+	 * @param now the current time in epoch milliseconds
+	 */
+	public static Duration idleTimeAfterWake(Duration idle, Reminders reminders, long now) {
+		if (reminders.isAnyDueBy(now + EXPECTED_WITHIN.toMillis())) {
+			return idle;
+		}
+		Duration shortened = reminders.hasOpenRequests() ? EXPECTED_WITHIN : IDLE_AFTER_WAKE;
+		return (shortened.compareTo(idle) < 0) ? shortened : idle;
 	}
 
 	/**
