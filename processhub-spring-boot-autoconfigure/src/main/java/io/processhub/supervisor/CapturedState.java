@@ -5,9 +5,12 @@
 
 package io.processhub.supervisor;
 
+import java.time.Instant;
+
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.state.Snapshot;
+import io.processhub.state.SnapshotFormat;
 
 /**
  * The serialized state of an instance, captured either because its process is suspended
@@ -21,12 +24,31 @@ import io.processhub.state.Snapshot;
  * @param reminderCheckpoint the checkpoint that saves reminder changes which the
  * directory has not acknowledged yet, or {@code null} if there are none. It must be
  * written if {@code state} is not handed over
+ * @param stored the summary of a process whose next instance loads the state from the
+ * store, or {@code null}. The {@code state} of such a process is not captured
  */
 public record CapturedState(long epoch, byte @Nullable [] state, @Nullable Snapshot oversized,
-		@Nullable Snapshot reminderCheckpoint) {
+		@Nullable Snapshot reminderCheckpoint, @Nullable Stored stored) {
 
 	public CapturedState(long epoch, byte @Nullable [] state) {
-		this(epoch, state, null, null);
+		this(epoch, state, null, null, null);
+	}
+
+	/**
+	 * Return when the first reminder is due, or {@code null} if there are no reminders.
+	 */
+	public @Nullable Instant wakeAt() {
+		return (this.stored != null) ? this.stored.wakeAt() : SnapshotFormat.read(this.state).wakeAt();
+	}
+
+	/**
+	 * What remains to be known of a suspended process whose state has been saved.
+	 *
+	 * @param wakeAt when the first reminder is due, or {@code null} if there is none
+	 * @param hasWork whether the instance had a timer or a subscriber
+	 */
+	public record Stored(@Nullable Instant wakeAt, boolean hasWork) {
+
 	}
 
 }

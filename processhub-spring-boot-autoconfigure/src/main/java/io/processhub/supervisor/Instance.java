@@ -119,6 +119,11 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	private boolean closed;
 
+	/**
+	 * Whether {@link #close()} has cancelled a timer, or has prevented one.
+	 */
+	private boolean lostTimers;
+
 	Instance(Cell cell, StoredSpec spec, long epoch, ProcessRole role, ProcessStart cause) {
 		this.cell = cell;
 		this.spec = spec;
@@ -321,6 +326,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 	 */
 	void close() {
 		this.closed = true;
+		this.lostTimers |= hasTimers();
 		if (this.timers != null) {
 			this.timers.forEach(InstanceTimer::end);
 			this.timers = null;
@@ -369,6 +375,14 @@ final class Instance implements ProcessContext, InstanceHandle {
 	 */
 	boolean isSavedByHub() {
 		return !isRunnable() || this.loopCompleted;
+	}
+
+	/**
+	 * Return whether the instance has a timer or a subscriber, or would have one if it
+	 * had not been closed.
+	 */
+	boolean hasWork() {
+		return hasTimers() || this.lostTimers || hasSubscribers();
 	}
 
 	boolean hasTimers() {
@@ -804,6 +818,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 		InstanceTimer timer = new InstanceTimer(this, message, kind, period);
 		synchronized (this.cell) {
 			if (this.closed) {
+				this.lostTimers = true;
 				return NO_TIMER;
 			}
 			if (this.timers == null) {

@@ -6,6 +6,8 @@
 package io.processhub.supervisor;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +58,9 @@ final class InstanceDeactivation {
 		if (this.instance == null) {
 			releasePending(batch);
 		}
+		else if (isSaved(this.instance) && (closed || batch.retention() == Retention.STATE)) {
+			releaseSaved(this.instance, batch, closed);
+		}
 		else if (closed) {
 			releaseClosed(this.instance, batch);
 		}
@@ -68,6 +73,37 @@ final class InstanceDeactivation {
 		else {
 			pause(this.instance, batch);
 		}
+	}
+
+	/**
+	 * Return whether every node that may run the process next loads its state from the
+	 * store. A suspension begins only after the last change has been saved.
+	 */
+	private boolean isSaved(Instance current) {
+		return this.cell.type().isStored() && !current.isRunnable() && this.cell.stateWriter().isAvailable()
+				&& this.cell.stateWriter().isTransactionSufficient();
+	}
+
+	/**
+	 * Destroy an instance without keeping a copy of its state. If the move can be
+	 * postponed, first prove that the next instance can read that state.
+	 */
+	private void releaseSaved(Instance saved, StopBatch batch, boolean closed) {
+		if (!closed && batch.canPostpone() && captureOrRefuse(saved, batch, true) == null) {
+			return;
+		}
+		// The snapshot shows whether a process without state has anything to remember
+		byte[] bytes = this.cell.type().states().isStoredWithoutState() ? SnapshotFormat
+			.write(Objects.requireNonNullElseGet(StateCapture.of(saved, false).snapshot(), this::fallback)) : null;
+		CapturedState state;
+		synchronized (this.cell) {
+			Instant wakeAt = Snapshot.of(null, this.cell.reminders()).wakeAt();
+			state = new CapturedState(this.cell.epoch(), bytes, null, null,
+					new CapturedState.Stored(wakeAt, saved.hasWork()));
+			saved.close();
+		}
+		saved.endStreams(false);
+		release(saved, batch, state);
 	}
 
 	/**
@@ -179,7 +215,10 @@ final class InstanceDeactivation {
 	}
 
 	private void release(Instance ended, StopBatch batch, Snapshot snapshot, @Nullable Snapshot oversized) {
-		CapturedState state = captured(snapshot, oversized);
+		release(ended, batch, captured(snapshot, oversized));
+	}
+
+	private void release(Instance ended, StopBatch batch, CapturedState state) {
 		batch.salvage().keepFinalState(this.cell, state);
 		InstanceCallbacks.stopping(ended, batch.reason());
 		InstanceCallbacks.destroy(ended, this.cell.type());
@@ -218,7 +257,7 @@ final class InstanceDeactivation {
 
 	private CapturedState captured(Snapshot snapshot, @Nullable Snapshot oversized) {
 		return new CapturedState(this.cell.epoch(), SnapshotFormat.write(snapshot), oversized,
-				this.persistence.reminderCheckpoint(snapshot, this.instance));
+				this.persistence.reminderCheckpoint(snapshot, this.instance), null);
 	}
 
 	private void suspended(StopBatch batch, CapturedState state, boolean released) {

@@ -31,6 +31,7 @@ import io.processhub.engine.lifecycle.InstanceRemoval;
 import io.processhub.engine.move.MoveRollback;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.rows.PassivatedProcesses;
+import io.processhub.engine.rows.PassivationRule;
 import io.processhub.engine.rows.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.CompletionGroups;
@@ -41,7 +42,6 @@ import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.engine.writer.FailoverStateWriter;
 import io.processhub.registry.Registry;
-import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.SleepRequest;
 import io.processhub.supervisor.CapturedState;
@@ -241,7 +241,7 @@ public final class IdlePassivator {
 				active.put(id, process);
 			}
 			else if (this.stored.isStored(record.spec().type())) {
-				stored.add(new SleepRequest(id, process.epoch(), SnapshotFormat.read(process.state()).wakeAt()));
+				stored.add(new SleepRequest(id, process.epoch(), process.wakeAt()));
 			}
 			else if (SnapshotFormat.read(process.state()).reminders().isEmpty()) {
 				stateless.add(record);
@@ -259,7 +259,8 @@ public final class IdlePassivator {
 				CapturedState left = suspended.get(process.id());
 				if (record != null && passivatedIds.contains(process.id())) {
 					gone.add(record);
-					if (left != null && hasNothingToRemember(record.spec(), SnapshotFormat.read(left.state()))) {
+					if (left != null && PassivationRule.hasNothingToRemember(this.context, record.spec(),
+							SnapshotFormat.read(left.state()))) {
 						blank.add(record);
 					}
 				}
@@ -270,18 +271,6 @@ public final class IdlePassivator {
 			resumeHere(active);
 			return removeRecords(gone, finished).thenRun(() -> this.sleeping.forget(blank));
 		});
-	}
-
-	/**
-	 * Return whether the next message would create an equal process without the row. Open
-	 * requests and the result count as reminders.
-	 */
-	private boolean hasNothingToRemember(StoredSpec spec, Snapshot snapshot) {
-		ProcessType type = OnDemand.find(this.context.types().values(), spec.id());
-		return type != null && type.names().all().contains(spec.type()) && type.states().isStoredWithoutState()
-				&& type.states().journal() == null && snapshot.state() == null && snapshot.reminders().isEmpty()
-				&& spec.argument() == null && Objects.equals(spec.tag(), type.tag()) && spec.restart() == type.restart()
-				&& spec.metadata().isEmpty() && spec.places().isEmpty();
 	}
 
 	/**

@@ -394,7 +394,7 @@ public final class MoveBatches {
 				if (process.oversized() != null && this.aborted.containsKey(id)) {
 					return;
 				}
-				if (withState && process.state() == null) {
+				if (withState && process.state() == null && process.stored() == null) {
 					// The stopped instance has no state. Clear any state that an earlier
 					// move left in the directory, so that the new instance does not start
 					// from it
