@@ -38,6 +38,10 @@ import io.processhub.cluster.tls.TlsMode;
  * 'jdbc' discovery uses the address from which this node connects to the database server
  * or, if that server is on localhost and this node runs in a container, the address of
  * the container. In all other cases, the default is the loopback address.
+ * @param publicAddress Address at which other nodes reach this node if it is behind NAT,
+ * as in a container with published ports, as 'host' or 'host:port'. A host name is
+ * resolved once, at startup. If this property is set, 'interface' defaults to any
+ * address, and a port in it disables 'port-auto-increment'.
  * @param members Hosts that 'tcp-ip' discovery searches for other members, as 'host' or
  * 'host:port'. A host name may resolve to several addresses. By default the address of
  * this node. With 'jdbc' discovery, the list is only needed while other nodes still use
@@ -72,15 +76,16 @@ import io.processhub.cluster.tls.TlsMode;
  */
 public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int port,
 		@DefaultValue("true") boolean portAutoIncrement, @DefaultValue("20") int portCount,
-		@Name("interface") @Nullable String networkInterface, @DefaultValue List<String> members,
-		@Nullable Discovery discovery, @DefaultValue Kubernetes kubernetes, @DefaultValue Detection failureDetection,
-		@DefaultValue Deserialization deserialization, @DefaultValue("1") int backupCount,
-		@DefaultValue Threads threads, @DefaultValue("false") boolean ownInstance,
+		@Name("interface") @Nullable String networkInterface, @Nullable String publicAddress,
+		@DefaultValue List<String> members, @Nullable Discovery discovery, @DefaultValue Kubernetes kubernetes,
+		@DefaultValue Detection failureDetection, @DefaultValue Deserialization deserialization,
+		@DefaultValue("1") int backupCount, @DefaultValue Threads threads, @DefaultValue("false") boolean ownInstance,
 		@DefaultValue("true") boolean directMessages, @Nullable Integer directPort, @DefaultValue Ssl ssl,
 		@Nullable String zone, @DefaultValue Map<String, String> labels) {
 
 	public ClusterProperties {
 		zone = StringUtils.hasText(zone) ? zone.strip() : null;
+		publicAddress = StringUtils.hasText(publicAddress) ? publicAddress.strip() : null;
 	}
 
 	/**
@@ -88,9 +93,9 @@ public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int
 	 */
 	ClusterProperties withDiscovery(Discovery discovery) {
 		return new ClusterProperties(this.name, this.port, this.portAutoIncrement, this.portCount,
-				this.networkInterface, this.members, discovery, this.kubernetes, this.failureDetection,
-				this.deserialization, this.backupCount, this.threads, this.ownInstance, this.directMessages,
-				this.directPort, this.ssl, this.zone, this.labels);
+				this.networkInterface, this.publicAddress, this.members, discovery, this.kubernetes,
+				this.failureDetection, this.deserialization, this.backupCount, this.threads, this.ownInstance,
+				this.directMessages, this.directPort, this.ssl, this.zone, this.labels);
 	}
 
 	/**
@@ -98,10 +103,10 @@ public record ClusterProperties(@Nullable String name, @DefaultValue("5701") int
 	 * node.
 	 */
 	ClusterProperties standalone() {
-		return new ClusterProperties(this.name, this.port, this.portAutoIncrement, this.portCount, null, List.of(),
-				Discovery.NONE, this.kubernetes, this.failureDetection, this.deserialization, this.backupCount,
-				this.threads, this.ownInstance, this.directMessages, this.directPort, new Ssl(null, null, null),
-				this.zone, this.labels);
+		return new ClusterProperties(this.name, this.port, this.portAutoIncrement, this.portCount, null, null,
+				List.of(), Discovery.NONE, this.kubernetes, this.failureDetection, this.deserialization,
+				this.backupCount, this.threads, this.ownInstance, this.directMessages, this.directPort,
+				new Ssl(null, null, null), this.zone, this.labels);
 	}
 
 	/**

@@ -5,6 +5,7 @@
 
 package io.processhub.autoconfigure;
 
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -22,6 +23,7 @@ import io.processhub.autoconfigure.bind.PropertyChecks;
 import io.processhub.cluster.ClusterName;
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.ClusterSettings.Discovery;
+import io.processhub.cluster.ClusterSettings.PublicAddress;
 
 /**
  * Validates {@link ClusterProperties} and maps them to {@link ClusterSettings}.
@@ -57,11 +59,37 @@ final class ClusterSettingsMapper {
 			member(PREFIX + "members[" + i + "]", properties.members().get(i));
 		}
 		Discovery discovery = Objects.requireNonNullElse(properties.discovery(), Discovery.TCP_IP);
-		return new ClusterSettings(name, properties.port(), properties.portAutoIncrement(), properties.portCount(),
-				properties.networkInterface(), properties.members(), discovery,
+		PublicAddress publicAddress = publicAddress(properties, discovery);
+		// A published port leads to one port only
+		boolean autoIncrement = properties.portAutoIncrement()
+				&& (publicAddress == null || publicAddress.port() == null);
+		return new ClusterSettings(name, properties.port(), autoIncrement, properties.portCount(),
+				properties.networkInterface(), publicAddress, properties.members(), discovery,
 				detection(properties.failureDetection()), nodeName,
 				allowed(properties.deserialization(), applicationPackages), properties.backupCount(),
 				threads(properties.threads()), application, kubernetes(properties, discovery));
+	}
+
+	private static @Nullable PublicAddress publicAddress(ClusterProperties properties, Discovery discovery) {
+		String value = properties.publicAddress();
+		if (value == null || discovery == Discovery.NONE) {
+			return null;
+		}
+		if (discovery == Discovery.KUBERNETES) {
+			throw PublicAddressParser.invalid(value, "the discovery 'kubernetes' finds pods at their own addresses",
+					"Remove the property, or use the discovery 'jdbc' or 'tcp-ip'.");
+		}
+		PublicAddress address = PublicAddressParser.parse(value, InetAddress::getAllByName);
+		String networkInterface = properties.networkInterface();
+		// A node that listens on the loopback address may be reached through a tunnel
+		if (address.host().isLoopbackAddress()
+				&& (networkInterface == null || !DeploymentCheck.isLoopback(networkInterface))) {
+			throw PublicAddressParser.invalid(value,
+					"at the loopback address %s, each node would only reach itself"
+						.formatted(address.host().getHostAddress()),
+					"Use the IP address of the machine that publishes the ports.");
+		}
+		return address;
 	}
 
 	private static ClusterSettings.Kubernetes kubernetes(ClusterProperties properties, Discovery discovery) {

@@ -106,8 +106,12 @@ final class DeploymentCheck {
 
 	private boolean listensOnNetwork() {
 		String address = this.cluster.networkInterface();
-		return (address != null) ? !LOOPBACK.matcher(address).matches()
-				: this.discovery == Discovery.KUBERNETES || this.discovery == Discovery.MULTICAST;
+		return this.cluster.publicAddress() != null || ((address != null) ? !isLoopback(address)
+				: this.discovery == Discovery.KUBERNETES || this.discovery == Discovery.MULTICAST);
+	}
+
+	static boolean isLoopback(String address) {
+		return LOOPBACK.matcher(address).matches();
 	}
 
 	private void requireProtection(String evidence) {

@@ -5,6 +5,7 @@
 
 package io.processhub.cluster;
 
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * {@code 10.3.*.*}. If {@code null}, the member binds to the address of the pod with
  * Kubernetes discovery, to the address that leads to the database with JDBC discovery, to
  * any address with multicast discovery, and to the loopback address otherwise
+ * @param publicAddress the address at which other members reach this one, or {@code null}
+ * if that is the address to which it binds. With a public address, the member binds to
+ * any address by default
  * @param members the hosts to search for other members, as {@code host} or
  * {@code host:port}; if empty, the ports of the loopback address are searched
  * @param discovery how members find each other
@@ -39,13 +43,24 @@ import org.jspecify.annotations.Nullable;
  * @param kubernetes the settings of the Kubernetes discovery
  */
 public record ClusterSettings(String name, int port, boolean portAutoIncrement, int portCount,
-		@Nullable String networkInterface, List<String> members, Discovery discovery, Detection detection,
-		@Nullable String nodeName, List<String> deserializationAllowed, int backupCount, Threads threads,
-		@Nullable String application, Kubernetes kubernetes) {
+		@Nullable String networkInterface, @Nullable PublicAddress publicAddress, List<String> members,
+		Discovery discovery, Detection detection, @Nullable String nodeName, List<String> deserializationAllowed,
+		int backupCount, Threads threads, @Nullable String application, Kubernetes kubernetes) {
 
 	public ClusterSettings {
 		members = List.copyOf(members);
 		deserializationAllowed = List.copyOf(deserializationAllowed);
+	}
+
+	/**
+	 * The address of a member behind network address translation (NAT).
+	 *
+	 * @param host the IP address
+	 * @param port the published port, or {@code null} if it equals the port on which the
+	 * member listens
+	 */
+	public record PublicAddress(InetAddress host, @Nullable Integer port) {
+
 	}
 
 	/**

@@ -5,10 +5,13 @@
 
 package io.processhub.autoconfigure;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.IntFunction;
 
 import javax.sql.DataSource;
 
@@ -18,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -39,8 +44,10 @@ import io.processhub.cluster.ClusterName;
 import io.processhub.cluster.NodeTable;
 import io.processhub.cluster.tls.NodeTls;
 import io.processhub.testing.FreePorts;
+import io.processhub.testing.TcpProxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the store and the cluster of an application that has a {@link DataSource}.
@@ -81,6 +88,41 @@ class DefaultDeploymentTests {
 	void nodesWithSeparateDatabasesOnOneMachineStayApart() {
 		node(0).run((production) -> node(0).withPropertyValues("spring.datasource.url=" + database())
 			.run((staging) -> assertThat(List.of(add(production), add(staging))).containsExactly(1L, 1L)));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void nodesBehindOtherPublishedPortsFormOneClusterWithDirectConnections(boolean listed) throws IOException {
+		int local = FreePorts.firstOf(104);
+		int published = local + 2;
+		ByteArrayOutputStream direct = new ByteArrayOutputStream();
+		IntFunction<ApplicationContextRunner> node = (
+				index) -> node(0)
+					.withPropertyValues("processhub.cluster.port=" + (local + index),
+							"processhub.cluster.interface=127.0.0.1",
+							"processhub.cluster.public-address=localhost:" + (published + index))
+					.withPropertyValues(listed
+							? new String[] { "processhub.cluster.members=localhost:" + published,
+									"processhub.cluster.ssl.mode=off",
+									"processhub.hubs.default.partition-tolerance.strategy=store-quorum" }
+							: new String[0]);
+		try (var _ = new TcpProxy(published, local);
+				var _ = new TcpProxy(published + 1, local + 1);
+				var _ = new TcpProxy(published + 100, local + 100).recordingTo(direct);
+				var _ = new TcpProxy(published + 101, local + 101).recordingTo(direct)) {
+			node.apply(0).run((first) -> node.apply(1).run((second) -> {
+				assertThat(second.getBean(NodeTable.class).list()).flatMap((row) -> row.node().addresses())
+					.containsExactly("127.0.0.1:" + published, "127.0.0.1:" + (published + 1));
+				assertThat(List.of(add(first), add(second))).containsExactly(1L, 2L);
+				String large = "x".repeat(100_000);
+				await().until(() -> {
+					direct.reset();
+					add(first, large);
+					add(second, large);
+					return direct.size() > large.length();
+				});
+			}));
+		}
 	}
 
 	@Test
@@ -165,8 +207,12 @@ class DefaultDeploymentTests {
 	}
 
 	private static long add(ApplicationContext node) {
+		return add(node, "add");
+	}
+
+	private static long add(ApplicationContext node, String message) {
 		return node.getBean(ProcessHubOperations.class)
-			.call("counter-1", "add", Long.class, Duration.ofSeconds(30))
+			.call("counter-1", message, Long.class, Duration.ofSeconds(30))
 			.join();
 	}
 

@@ -68,7 +68,7 @@ class DeploymentCheckTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "processhub.cluster.discovery=kubernetes", "processhub.cluster.discovery=multicast",
-			"processhub.cluster.interface=10.0.*.*" })
+			"processhub.cluster.interface=10.0.*.*", "processhub.cluster.public-address=10.0.0.11" })
 	void severalMachinesWithoutTlsAndQuorumAreRefused(String property) {
 		assertThatRefusal(check(property)::checkConfiguration).withMessageContainingAll(
 				"'processhub.cluster.ssl.bundle'", "'processhub.cluster.ssl.mode' to 'off'",

@@ -335,7 +335,7 @@ final class TestHubs implements AutoCloseable {
 
 	private ClusterSettings settings(int port) {
 		List<String> addresses = this.freePorts.stream().map((each) -> "127.0.0.1:" + each).toList();
-		return new ClusterSettings(this.clusterName, port, false, 1, null, addresses, Discovery.TCP_IP,
+		return new ClusterSettings(this.clusterName, port, false, 1, null, null, addresses, Discovery.TCP_IP,
 				Detection.of(FailureDetection.FAST), null, List.of(), 1, new Threads(4, 4, 1, 2, 2), null,
 				new ClusterSettings.Kubernetes(null, null, null));
 	}

@@ -49,8 +49,17 @@ public final class TcpProxy implements AutoCloseable {
 	 * @param target the port of the server
 	 */
 	public TcpProxy(int target) {
+		this(0, target);
+	}
+
+	/**
+	 * Create a proxy that listens on a given port.
+	 * @param port the port of the proxy
+	 * @param target the port of the server
+	 */
+	public TcpProxy(int port, int target) {
 		try {
-			this.server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+			this.server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

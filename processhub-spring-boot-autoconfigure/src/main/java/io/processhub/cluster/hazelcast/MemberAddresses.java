@@ -5,12 +5,19 @@
 
 package io.processhub.cluster.hazelcast;
 
+import java.net.Inet6Address;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
 import com.hazelcast.cluster.Address;
+import com.hazelcast.config.AdvancedNetworkConfig;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.EndpointConfig;
+import com.hazelcast.config.ServerSocketEndpointConfig;
+import com.hazelcast.instance.EndpointQualifier;
+import org.jspecify.annotations.Nullable;
+
+import io.processhub.cluster.ClusterSettings.PublicAddress;
 
 /**
  * Utilities for the network addresses of members.
@@ -42,6 +49,27 @@ public final class MemberAddresses {
 		if (address.indexOf(':') >= 0) {
 			config.setProperty("hazelcast.prefer.ipv4.stack", "false");
 		}
+	}
+
+	/**
+	 * Set the address under which other members know a member.
+	 */
+	public static void publish(ServerSocketEndpointConfig endpoint, PublicAddress address) {
+		String host = address.host().getHostAddress();
+		endpoint.setPublicAddress((address.port() == null) ? host
+				: ((address.host() instanceof Inet6Address) ? "[" + host + "]" : host) + ":" + address.port());
+	}
+
+	/**
+	 * Return the endpoint of a member that has a public address in its advanced network
+	 * configuration, or {@code null} for any other member.
+	 */
+	public static @Nullable ServerSocketEndpointConfig publishedEndpoint(Config config) {
+		AdvancedNetworkConfig network = config.getAdvancedNetworkConfig();
+		return (network.isEnabled()
+				&& network.getEndpointConfigs()
+					.get(EndpointQualifier.MEMBER) instanceof ServerSocketEndpointConfig endpoint
+				&& endpoint.getPublicAddress() != null) ? endpoint : null;
 	}
 
 }

@@ -63,8 +63,8 @@ public final class TestMembers implements AutoCloseable {
 
 	public Config config() {
 		return HazelcastClusterConfig.create(new ClusterSettings(this.name, this.ports.get(this.instances.size()),
-				false, 1, null, this.addresses, Discovery.TCP_IP, Detection.of(FailureDetection.FAST), null, List.of(),
-				1, new Threads(4, 4, 1, 2, 2), null, new ClusterSettings.Kubernetes(null, null, null)));
+				false, 1, null, null, this.addresses, Discovery.TCP_IP, Detection.of(FailureDetection.FAST), null,
+				List.of(), 1, new Threads(4, 4, 1, 2, 2), null, new ClusterSettings.Kubernetes(null, null, null)));
 	}
 
 	public HazelcastInstance start() {

@@ -178,6 +178,9 @@ public final class HazelcastClusterConfig {
 		if (networkInterface != null || settings.discovery() == Discovery.KUBERNETES) {
 			config.setProperty("hazelcast.socket.bind.any", "false");
 		}
+		if (settings.publicAddress() != null) {
+			MemberAddresses.publish(endpoint, settings.publicAddress());
+		}
 		// Set the connect timeout on the endpoint, because the advanced network
 		// configuration ignores hazelcast.socket.connect.timeout.seconds. Without a
 		// timeout, one connection attempt blocks all others to the same address for up to
@@ -233,7 +236,10 @@ public final class HazelcastClusterConfig {
 		if (settings.networkInterface() != null) {
 			return settings.networkInterface();
 		}
-		if (settings.discovery() == Discovery.KUBERNETES || settings.discovery() == Discovery.MULTICAST) {
+		// A container with several networks cannot know on which one its ports are
+		// published
+		if (settings.publicAddress() != null || settings.discovery() == Discovery.KUBERNETES
+				|| settings.discovery() == Discovery.MULTICAST) {
 			return null;
 		}
 		if (registration != null && settings.members().stream().noneMatch(HazelcastClusterConfig::isLoopback)) {
@@ -253,7 +259,8 @@ public final class HazelcastClusterConfig {
 	 */
 	static boolean staysOnThisMachine(Config config) {
 		EndpointConfig endpoint = config.getAdvancedNetworkConfig().getEndpointConfigs().get(EndpointQualifier.MEMBER);
-		return endpoint instanceof ServerSocketEndpointConfig && endpoint.getInterfaces().isEnabled()
+		return endpoint instanceof ServerSocketEndpointConfig server && server.getPublicAddress() == null
+				&& endpoint.getInterfaces().isEnabled()
 				&& endpoint.getInterfaces().getInterfaces().stream().allMatch(HazelcastClusterConfig::isLoopback)
 				&& !OpenPortDiscovery.of(config).isEmpty();
 	}

@@ -212,8 +212,9 @@ public final class HazelcastClusterMember {
 			case 1 -> "another node at " + others.get(0);
 			default -> others.size() + " other nodes, at " + String.join(", ", others);
 		};
-		return "This node listens at %s and has found %s"
-			.formatted(MemberAddresses.format(cluster.getLocalMember().getAddress()), found);
+		boolean published = MemberAddresses.publishedEndpoint(instance.getConfig()) != null;
+		return "This node listens %s %s and has found %s".formatted(published ? "behind the public address" : "at",
+				MemberAddresses.format(cluster.getLocalMember().getAddress()), found);
 	}
 
 }

@@ -26,9 +26,13 @@ record AwaitedNode(Address address, @Nullable Node node, Reason reason, @Nullabl
 	private static final String SEPARATE_STORES = "give each cluster its own database or "
 			+ "'processhub.store.jdbc.table-prefix'. For development, you can also set 'processhub.store.type' to 'memory'.";
 
-	private static final String NETWORK_REMEDY = "Allow connections between all nodes on the cluster port, and set "
-			+ "'processhub.cluster.interface' if a node listens on an address that the others cannot reach. If the nodes "
-			+ "should form separate clusters, " + SEPARATE_STORES;
+	private static final String ADDRESS_REMEDY = "If the nodes run in containers with published ports or behind NAT, set "
+			+ "'processhub.cluster.public-address' on each node to the address and the published port of its machine. If a "
+			+ "node listens on the wrong address of its machine, set 'processhub.cluster.interface'. If the nodes should "
+			+ "form separate clusters, " + SEPARATE_STORES;
+
+	private static final String NETWORK_REMEDY = "Allow connections between all nodes on the cluster port. "
+			+ ADDRESS_REMEDY;
 
 	AwaitedNode(Address address, @Nullable Node node, Reason reason) {
 		this(address, node, reason, null);
@@ -62,8 +66,7 @@ record AwaitedNode(Address address, @Nullable Node node, Reason reason, @Nullabl
 		TIMED_OUT("has a recent heartbeat, but connections to it time out", NETWORK_REMEDY),
 
 		SAME_ADDRESS("has a recent heartbeat, but uses the address of this node on another machine or network",
-				"Set 'processhub.cluster.interface' on each node to an address that the other nodes can reach. If the nodes should form separate clusters, "
-						+ SEPARATE_STORES),
+				ADDRESS_REMEDY),
 
 		NOT_FOUND("uses the same process store, but is not in the cluster of this node",
 				"Remove 'processhub.cluster.discovery' and 'processhub.cluster.members' on all nodes, so that they find each "

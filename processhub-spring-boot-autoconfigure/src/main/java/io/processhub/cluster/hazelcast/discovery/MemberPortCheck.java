@@ -62,7 +62,11 @@ public final class MemberPortCheck {
 		throw new UncheckedIOException(new BindException("All ports are in use"));
 	}
 
-	private static InetAddress local(Collection<String> masks) {
+	/**
+	 * Return the first address of this machine that matches one of the given masks.
+	 * @throws IllegalStateException if there is none
+	 */
+	public static InetAddress local(Collection<String> masks) {
 		List<InetAddress> addresses = new ArrayList<>();
 		try {
 			NetworkInterface.networkInterfaces().forEach((each) -> each.inetAddresses().forEach(addresses::add));

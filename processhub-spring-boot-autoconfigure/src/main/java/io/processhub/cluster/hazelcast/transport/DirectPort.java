@@ -10,15 +10,18 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 
 import com.hazelcast.cluster.Address;
+import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.direct.Contacts.Contact;
 import io.processhub.cluster.direct.DirectSettings;
+import io.processhub.cluster.hazelcast.MemberAddresses;
+import io.processhub.cluster.hazelcast.discovery.MemberPortCheck;
 
 /**
  * Opens the port for direct connections, on the address under which other members know
- * this member.
+ * this member, or behind that address if it is a public one.
  */
 public final class DirectPort {
 
@@ -29,6 +32,8 @@ public final class DirectPort {
 	private static final int PORT_OFFSET = 100;
 
 	private static final int ATTEMPTS = 20;
+
+	private static final int MAX_PORT = 65_535;
 
 	private static final String ANY = "0.0.0.0";
 
@@ -43,14 +48,33 @@ public final class DirectPort {
 	public static @Nullable Contact open(HazelcastInstance instance, DirectSettings settings) {
 		Address address = instance.getCluster().getLocalMember().getAddress();
 		boolean everywhere = !"false".equals(instance.getConfig().getProperty("hazelcast.socket.bind.any"));
+		ServerSocketEndpointConfig published = MemberAddresses.publishedEndpoint(instance.getConfig());
+		if (published != null && (everywhere || published.getInterfaces().isEnabled())) {
+			String host = everywhere ? ANY
+					: MemberPortCheck.local(published.getInterfaces().getInterfaces()).getHostAddress();
+			return listen(settings, host, published.isPortAutoIncrement() ? address.getPort() : published.getPort(),
+					address.getPort());
+		}
 		// Listen on the member's address if a local interface has it. Otherwise, as
 		// behind NAT, listen on all interfaces, but only if Hazelcast does so too.
 		String host = isLocal(address) ? address.getHost() : everywhere ? ANY : null;
-		if (host == null) {
-			return null;
+		return (host != null) ? listen(settings, host, address.getPort(), address.getPort()) : null;
+	}
+
+	/**
+	 * Listen on a host. The default port is expected at the same distance from the
+	 * cluster port on both sides of a NAT. A configured port must be published under its
+	 * own number, which allows for any other assignment of ports.
+	 */
+	private static @Nullable Contact listen(DirectSettings settings, String host, int clusterPort,
+			int publicClusterPort) {
+		if (settings.port() != 0) {
+			return settings.links().listen(host, settings.port(), 1);
 		}
-		return (settings.port() != 0) ? settings.links().listen(host, settings.port(), 1)
-				: settings.links().listen(host, address.getPort() + PORT_OFFSET, ATTEMPTS);
+		int attempts = Math.min(ATTEMPTS, MAX_PORT - PORT_OFFSET - Math.max(clusterPort, publicClusterPort) + 1);
+		Contact local = (attempts > 0) ? settings.links().listen(host, clusterPort + PORT_OFFSET, attempts) : null;
+		return (local != null) ? new Contact(host, local.port() - clusterPort + publicClusterPort, local.secret())
+				: null;
 	}
 
 	private static boolean isLocal(Address address) {

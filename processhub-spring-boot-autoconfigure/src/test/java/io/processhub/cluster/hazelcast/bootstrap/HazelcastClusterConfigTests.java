@@ -100,8 +100,8 @@ class HazelcastClusterConfigTests {
 	void presetsAndOverridesOfFailureDetectionApply(FailureDetection preset) {
 		Detection detection = Detection.of(preset, null, Duration.ofSeconds(77), null, 9, null, null);
 		Config config = HazelcastClusterConfig
-			.create(new ClusterSettings("name", 5701, true, 10, null, List.of(), Discovery.TCP_IP, detection, null,
-					List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null)));
+			.create(new ClusterSettings("name", 5701, true, 10, null, null, List.of(), Discovery.TCP_IP, detection,
+					null, List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null)));
 		assertThat(config.getProperty("hazelcast.max.no.heartbeat.seconds")).isEqualTo("77");
 		assertThat(config.getProperty("hazelcast.connection.monitor.max.faults")).isEqualTo("9");
 		assertThat(config.getProperty("hazelcast.heartbeat.interval.seconds"))
@@ -115,8 +115,8 @@ class HazelcastClusterConfigTests {
 	void memberThatMissesTheOldestLateHasTimeToFollowTheNext(FailureDetection preset) {
 		Detection detection = Detection.of(preset);
 		Config config = HazelcastClusterConfig
-			.create(new ClusterSettings("name", 5701, true, 10, null, List.of(), Discovery.TCP_IP, detection, null,
-					List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null)));
+			.create(new ClusterSettings("name", 5701, true, 10, null, null, List.of(), Discovery.TCP_IP, detection,
+					null, List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null)));
 		// Hazelcast takes the seconds for the number of attempts, too
 		long attempts = Long.parseLong(config.getProperty("hazelcast.mastership.claim.timeout.seconds"));
 		long pause = Long.parseLong(config.getProperty("hazelcast.invocation.retry.pause.millis"));
@@ -128,8 +128,8 @@ class HazelcastClusterConfigTests {
 	void retriesOutlastTheFailureDetectionButDoNotBlockTheNextMergeForLong(FailureDetection preset) {
 		Detection detection = Detection.of(preset);
 		Config config = HazelcastClusterConfig
-			.create(new ClusterSettings("name", 5701, true, 10, null, List.of(), Discovery.TCP_IP, detection, null,
-					List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null)));
+			.create(new ClusterSettings("name", 5701, true, 10, null, null, List.of(), Discovery.TCP_IP, detection,
+					null, List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null)));
 		long retries = Long.parseLong(config.getProperty("hazelcast.invocation.max.retry.count"));
 		long pause = Long.parseLong(config.getProperty("hazelcast.invocation.retry.pause.millis"));
 		Duration needed = detection.maxNoHeartbeat().multipliedBy(3);
@@ -139,9 +139,9 @@ class HazelcastClusterConfigTests {
 	@ParameterizedTest
 	@EnumSource(FailureDetection.class)
 	void lostMigrationTimesOutBeforeTheOperationsOnItsPartitionGiveUp(FailureDetection preset) {
-		Config config = HazelcastClusterConfig
-			.create(new ClusterSettings("name", 5701, true, 10, null, List.of(), Discovery.TCP_IP, Detection.of(preset),
-					null, List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null)));
+		Config config = HazelcastClusterConfig.create(new ClusterSettings("name", 5701, true, 10, null, null, List.of(),
+				Discovery.TCP_IP, Detection.of(preset), null, List.of(), 1, Threads.defaults(), null,
+				new ClusterSettings.Kubernetes(null, null, null)));
 		HazelcastProperties properties = new HazelcastProperties(config);
 		assertThat(properties.getMillis(ClusterProperty.PARTITION_MIGRATION_TIMEOUT)
 				+ properties.getMillis(ClusterProperty.OPERATION_CALL_TIMEOUT_MILLIS))
@@ -152,9 +152,9 @@ class HazelcastClusterConfigTests {
 	@ParameterizedTest
 	@CsvSource({ "FAST, 5", "BALANCED, 5", "WAN, 12" })
 	void connectionAttemptsTimeOutButDoNotPreemptTheFailureDetection(FailureDetection preset, int seconds) {
-		Config config = HazelcastClusterConfig
-			.create(new ClusterSettings("name", 5701, true, 10, null, List.of(), Discovery.TCP_IP, Detection.of(preset),
-					null, List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null)));
+		Config config = HazelcastClusterConfig.create(new ClusterSettings("name", 5701, true, 10, null, null, List.of(),
+				Discovery.TCP_IP, Detection.of(preset), null, List.of(), 1, Threads.defaults(), null,
+				new ClusterSettings.Kubernetes(null, null, null)));
 		assertThat(config.getAdvancedNetworkConfig()
 			.getEndpointConfigs()
 			.get(EndpointQualifier.MEMBER)
@@ -212,7 +212,7 @@ class HazelcastClusterConfigTests {
 		try {
 			for (int i = 0; i < 2; i++) {
 				Config config = HazelcastClusterConfig
-					.create(new ClusterSettings("test-" + port, port + i, false, 1, networkInterface, members,
+					.create(new ClusterSettings("test-" + port, port + i, false, 1, networkInterface, null, members,
 							Discovery.TCP_IP, Detection.of(FailureDetection.FAST), null, List.of(), 1,
 							new Threads(1, 1, 1, 2, 2), null, new ClusterSettings.Kubernetes(null, null, null)));
 				HazelcastClusterConfig.check(config);
@@ -232,10 +232,9 @@ class HazelcastClusterConfigTests {
 	void silenceShorterThanTheHeartbeatIsRefused() {
 		Detection detection = Detection.of(FailureDetection.FAST, Duration.ofSeconds(10), Duration.ofSeconds(5), null,
 				null, null, null);
-		assertThatIllegalArgumentException()
-			.isThrownBy(() -> HazelcastClusterConfig
-				.create(new ClusterSettings("name", 5701, true, 10, null, List.of(), Discovery.TCP_IP, detection, null,
-						List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null))))
+		assertThatIllegalArgumentException().isThrownBy(() -> HazelcastClusterConfig
+			.create(new ClusterSettings("name", 5701, true, 10, null, null, List.of(), Discovery.TCP_IP, detection,
+					null, List.of(), 1, Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null))))
 			.withMessageContaining("PT5S");
 	}
 
@@ -243,7 +242,7 @@ class HazelcastClusterConfigTests {
 	void portThatIsTakenIsNamed() throws Exception {
 		try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Config config = HazelcastClusterConfig.create(new ClusterSettings("taken", taken.getLocalPort(), false, 1,
-					null, List.of(), Discovery.TCP_IP, Detection.of(FailureDetection.FAST), null, List.of(), 1,
+					null, null, List.of(), Discovery.TCP_IP, Detection.of(FailureDetection.FAST), null, List.of(), 1,
 					Threads.defaults(), null, new ClusterSettings.Kubernetes(null, null, null)));
 			assertThatExceptionOfType(HazelcastException.class).isThrownBy(() -> Hazelcast.newHazelcastInstance(config))
 				.withMessageContaining("Port [" + taken.getLocalPort() + "] is already in use")
@@ -259,7 +258,7 @@ class HazelcastClusterConfigTests {
 		for (int i = 0; i < 5; i++) {
 			starts.add(CompletableFuture.supplyAsync(
 					() -> Hazelcast.newHazelcastInstance(HazelcastClusterConfig
-						.create(new ClusterSettings(name, port, true, 20, null, List.of(), Discovery.TCP_IP,
+						.create(new ClusterSettings(name, port, true, 20, null, null, List.of(), Discovery.TCP_IP,
 								Detection.of(FailureDetection.FAST), null, List.of(), 1, new Threads(1, 1, 1, 2, 2),
 								null, new ClusterSettings.Kubernetes(null, null, null)))),
 					(task) -> new Thread(task).start()));
@@ -278,13 +277,13 @@ class HazelcastClusterConfigTests {
 
 	private static Config kubernetes(Kubernetes kubernetes) {
 		return HazelcastClusterConfig
-			.create(new ClusterSettings("name", 5800, true, 10, null, List.of(), Discovery.KUBERNETES,
+			.create(new ClusterSettings("name", 5800, true, 10, null, null, List.of(), Discovery.KUBERNETES,
 					Detection.of(FailureDetection.BALANCED), null, List.of(), 1, Threads.defaults(), null, kubernetes));
 	}
 
 	private static ClusterSettings settings(int port, @Nullable String networkInterface, List<String> members,
 			Discovery discovery) {
-		return new ClusterSettings("name", port, true, 10, networkInterface, members, discovery,
+		return new ClusterSettings("name", port, true, 10, networkInterface, null, members, discovery,
 				Detection.of(FailureDetection.BALANCED), "green", List.of(), 2, new Threads(3, 5, null, null, null),
 				null, new ClusterSettings.Kubernetes(null, null, null));
 	}

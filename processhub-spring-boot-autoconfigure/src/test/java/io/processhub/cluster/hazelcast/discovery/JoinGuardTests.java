@@ -161,8 +161,8 @@ class JoinGuardTests {
 
 	private Config config(List<String> hosts) {
 		return HazelcastClusterConfig
-			.create(new ClusterSettings(this.members.clusterName(), this.members.port(0), true, PORTS, null, hosts,
-					Discovery.TCP_IP, Detection.of(FailureDetection.FAST), null, List.of(), 1,
+			.create(new ClusterSettings(this.members.clusterName(), this.members.port(0), true, PORTS, null, null,
+					hosts, Discovery.TCP_IP, Detection.of(FailureDetection.FAST), null, List.of(), 1,
 					new Threads(4, 4, 1, 2, 2), null, new ClusterSettings.Kubernetes(null, null, null)))
 			.setProperty("hazelcast.max.no.heartbeat.seconds", "2")
 			.setProperty("hazelcast.max.join.seconds", "60");

@@ -149,8 +149,8 @@ class KubernetesDiscoveryTests {
 	}
 
 	private Config config(Kubernetes kubernetes) {
-		return HazelcastClusterConfig.create(new ClusterSettings(this.name, this.port, false, 1, "127.0.0.1", List.of(),
-				Discovery.KUBERNETES, Detection.of(FailureDetection.FAST), null, List.of(), 1,
+		return HazelcastClusterConfig.create(new ClusterSettings(this.name, this.port, false, 1, "127.0.0.1", null,
+				List.of(), Discovery.KUBERNETES, Detection.of(FailureDetection.FAST), null, List.of(), 1,
 				new Threads(1, 1, 1, 2, 2), null, kubernetes));
 	}
 

@@ -110,7 +110,7 @@ class LocalClusterTests {
 	}
 
 	private ClusterSettings settings(String application) {
-		return new ClusterSettings(this.sharedName, this.port, true, PORTS, null, List.of(), Discovery.TCP_IP,
+		return new ClusterSettings(this.sharedName, this.port, true, PORTS, null, null, List.of(), Discovery.TCP_IP,
 				Detection.of(FailureDetection.FAST), null, List.of(), 1, new Threads(4, 4, 1, 2, 2), application,
 				new Kubernetes(null, null, null));
 	}

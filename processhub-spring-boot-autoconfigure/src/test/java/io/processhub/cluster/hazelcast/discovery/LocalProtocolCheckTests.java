@@ -34,9 +34,9 @@ class LocalProtocolCheckTests {
 
 	private final int port = FreePorts.firstOf(2);
 
-	private final ClusterSettings settings = new ClusterSettings("processhub", this.port, true, 2, null, List.of(),
-			Discovery.JDBC, Detection.of(FailureDetection.FAST), null, List.of(), 1, Threads.defaults(), "shop",
-			new Kubernetes(null, null, null));
+	private final ClusterSettings settings = new ClusterSettings("processhub", this.port, true, 2, null, null,
+			List.of(), Discovery.JDBC, Detection.of(FailureDetection.FAST), null, List.of(), 1, Threads.defaults(),
+			"shop", new Kubernetes(null, null, null));
 
 	@ParameterizedTest
 	@ValueSource(strings = { "processhub-shop\nshop", "processhub\n", "processhub-shop\nshop\n999" })

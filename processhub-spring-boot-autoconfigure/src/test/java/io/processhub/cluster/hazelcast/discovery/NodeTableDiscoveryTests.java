@@ -110,7 +110,8 @@ class NodeTableDiscoveryTests {
 			.withMessageContainingAll("'peer-1' at " + address(1) + ", which has stopped its heartbeats",
 					address(2) + ", which has a recent heartbeat, but connections to it are refused",
 					address(3) + ", which has a recent heartbeat, but connections to it time out")
-			.satisfies((ex) -> assertThat(ex.getAction()).contains("processhub.cluster.interface"));
+			.satisfies((ex) -> assertThat(ex.getAction()).contains("processhub.cluster.interface",
+					"processhub.cluster.public-address"));
 		assertThat(this.table.list()).hasSize(3);
 	}
 
@@ -300,7 +301,7 @@ class NodeTableDiscoveryTests {
 	}
 
 	private ClusterSettings settings(int index, List<String> hosts) {
-		return new ClusterSettings(this.members.clusterName(), this.members.port(index), false, 1, null, hosts,
+		return new ClusterSettings(this.members.clusterName(), this.members.port(index), false, 1, null, null, hosts,
 				ClusterSettings.Discovery.JDBC, ClusterSettings.Detection.of(ClusterSettings.FailureDetection.FAST),
 				null, List.of(), 1, new ClusterSettings.Threads(1, 1, 1, 2, 2), null,
 				new ClusterSettings.Kubernetes(null, null, null));
