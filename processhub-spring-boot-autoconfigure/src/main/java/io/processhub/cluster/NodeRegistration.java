@@ -164,6 +164,15 @@ public final class NodeRegistration implements AutoCloseable {
 		return this.table.otherClusters();
 	}
 
+	/**
+	 * Remove the row of another node, unless its heartbeat is recent. Blocks, and fails
+	 * if the database is unavailable.
+	 * @return whether the row has been removed
+	 */
+	public boolean removeIfStale(Row row) {
+		return this.table.removeIfStale(row.node().id(), STALE_AGE);
+	}
+
 	public @Nullable String databaseUrl() {
 		return this.table.url();
 	}

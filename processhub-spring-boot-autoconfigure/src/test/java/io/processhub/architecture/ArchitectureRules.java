@@ -109,7 +109,7 @@ final class ArchitectureRules {
 			// Recovery from stalled joins, elections, merges and promotions
 			"ClusterStateRepair", "JoinGuard", "MastershipWatchdog", "MemberRejoin", "MergePrecheck", "PromotionGuard",
 			// A join that never founds a second cluster
-			"NodeTableJoiner",
+			"DatabaseInquiryHandler", "NodeTableJoiner",
 			// TLS in the open-source edition
 			"TlsInbound", "TlsLink", "TlsMember", "TlsNodeContext", "TlsOutbound",
 			// Zones that a rolling deployment can introduce

@@ -83,8 +83,8 @@ record AwaitedNode(Address address, @Nullable Node node, Reason reason, @Nullabl
 						+ SEPARATE_STORES),
 
 		SUSPENDED("has stopped its heartbeats, but still accepts connections",
-				"The other node may be suspended, or may have lost the database. Resume or stop that node, or wait until "
-						+ "this node continues without it."),
+				"The other node may be suspended, or may have lost the database. Check that node, or wait until this "
+						+ "node continues without it. If this database is a copy, leave the other node running, and wait."),
 
 		UNCERTAIN("may still be running", "Check that the database is available without interruptions."),
 

@@ -16,8 +16,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 import com.hazelcast.cluster.Address;
+
 import io.processhub.cluster.NodeRegistration;
 import io.processhub.cluster.NodeRegistration.Snapshot;
+import io.processhub.cluster.NodeTable.Row;
 import io.processhub.cluster.hazelcast.discovery.AwaitedNode.Reason;
 import io.processhub.cluster.hazelcast.discovery.PortMonitor.State;
 
@@ -38,6 +40,8 @@ final class AwaitedNodeSearch implements RowClassifier.Ports, AutoCloseable {
 	private final RowClassifier rows;
 
 	private final Map<Address, PortMonitor> ports = new HashMap<>();
+
+	private final Map<Address, DatabaseInquiry> inquiries = new HashMap<>();
 
 	private Set<Address> configured = Set.of();
 
@@ -79,6 +83,13 @@ final class AwaitedNodeSearch implements RowClassifier.Ports, AutoCloseable {
 	}
 
 	/**
+	 * Return the rows of the last search whose nodes use another database.
+	 */
+	List<Row> foreignRows() {
+		return this.rows.foreignRows();
+	}
+
+	/**
 	 * Return whether to keep waiting for an open port without a row. A member that is
 	 * connected but names no master is starting too, and may be waiting for this one.
 	 */
@@ -100,6 +111,11 @@ final class AwaitedNodeSearch implements RowClassifier.Ports, AutoCloseable {
 	}
 
 	@Override
+	public boolean usesOtherDatabase(Address address) {
+		return this.inquiries.computeIfAbsent(address, (key) -> new DatabaseInquiry(key, this.local.rowId())).poll();
+	}
+
+	@Override
 	public boolean checksCertificate(Address address) {
 		return this.local.checksCertificate().test(address);
 	}
@@ -112,6 +128,7 @@ final class AwaitedNodeSearch implements RowClassifier.Ports, AutoCloseable {
 	@Override
 	public void close() {
 		this.ports.values().forEach(PortMonitor::close);
+		this.inquiries.values().forEach(DatabaseInquiry::close);
 	}
 
 	/**

@@ -61,10 +61,14 @@ public final class NodeTableDiscovery {
 	}
 
 	/**
-	 * Let other members see which row of the node table belongs to a member.
+	 * Let other members see which row of the node table belongs to a member, and let
+	 * starting nodes ask whether they share its table. A second call has no effect.
 	 */
 	public static void publishRowId(Config config, NodeRegistration registration) {
-		config.getMemberAttributeConfig().setAttribute(ROW_ID, registration.id());
+		if (config.getMemberAttributeConfig().getAttribute(ROW_ID) == null) {
+			config.getMemberAttributeConfig().setAttribute(ROW_ID, registration.id());
+			config.addListenerConfig(new ListenerConfig(DatabaseInquiryHandler.installer(registration)));
+		}
 	}
 
 	static boolean isMember(Cluster cluster, String rowId) {

@@ -182,6 +182,7 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 			while (!read.isDone());
 			Snapshot table = read.get();
 			List<AwaitedNode> found = search.find(table, elapsed());
+			search.foreignRows().forEach(this::removeForeignRow);
 			this.awaited = found.isEmpty() ? RowClassifier.classifyOtherClusters(this.registration.readOtherClusters(),
 					RowClassifier.localRow(table, this.registration.id())) : found;
 			this.readFailure = null;
@@ -191,6 +192,18 @@ final class NodeTableJoiner extends DiscoveryJoiner {
 		catch (ExecutionException | RuntimeException ex) {
 			this.readFailure = NestedExceptionUtils.getMostSpecificCause(ex);
 			return false;
+		}
+	}
+
+	/**
+	 * Remove the row of a node that uses another database, so that no node of this
+	 * cluster trusts its certificate or tries to merge with it.
+	 */
+	private void removeForeignRow(Row row) {
+		if (this.registration.removeIfStale(row)) {
+			log.info(("Removed node '%s' from the node table, because the node at %s uses another database or belongs "
+					+ "to another cluster. This is expected in a copy of a database")
+				.formatted(row.node().name(), String.join(", ", row.node().addresses())));
 		}
 	}
 

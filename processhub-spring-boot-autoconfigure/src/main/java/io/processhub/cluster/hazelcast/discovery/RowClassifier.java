@@ -26,7 +26,8 @@ import io.processhub.cluster.hazelcast.discovery.PortMonitor.State;
  * Decides for which rows of the node table a starting node must wait. A node counts as
  * dead only if its heartbeat is stale and its port is closed. Neither is sufficient
  * alone: a database outage stops the heartbeats of running nodes, and a firewall hides
- * their ports.
+ * their ports. A stale row is also ignored if the node at its address confirms that it
+ * uses another database, of which this one may be a copy.
  */
 final class RowClassifier {
 
@@ -39,6 +40,8 @@ final class RowClassifier {
 	private final Duration suspensionTimeout;
 
 	private final Map<String, Observation> observations = new HashMap<>();
+
+	private final List<Row> foreignRows = new ArrayList<>();
 
 	/**
 	 * Create a new {@code RowClassifier}.
@@ -60,6 +63,7 @@ final class RowClassifier {
 	List<AwaitedNode> classify(Snapshot table, Duration elapsed) {
 		Row local = localRow(table, this.localId);
 		List<AwaitedNode> awaited = new ArrayList<>();
+		this.foreignRows.clear();
 		for (Row row : table.rows()) {
 			for (Address address : row.equals(local) ? List.<Address>of() : NodeTableDiscovery.addresses(row)) {
 				Observation seen = this.observations.computeIfAbsent(row.node().id(), (id) -> new Observation(elapsed));
@@ -81,6 +85,14 @@ final class RowClassifier {
 			}
 		}
 		return awaited;
+	}
+
+	/**
+	 * Return the rows that the last classification has ignored because the nodes at their
+	 * addresses use another database.
+	 */
+	List<Row> foreignRows() {
+		return List.copyOf(this.foreignRows);
 	}
 
 	/**
@@ -159,6 +171,10 @@ final class RowClassifier {
 					&& other.node().addresses().equals(row.node().addresses()));
 		State port = reused ? State.REFUSED : this.ports.state(address);
 		if (port.isOpen() && !this.ports.isOtherProgram(address)) {
+			if (this.ports.usesOtherDatabase(address)) {
+				this.foreignRows.add(row);
+				return null;
+			}
 			if (elapsed.minus(seen.lastRecent).compareTo(this.suspensionTimeout) < 0) {
 				return Reason.SUSPENDED;
 			}
@@ -196,6 +212,13 @@ final class RowClassifier {
 		 * Return whether an open port is known not to belong to a node of this cluster.
 		 */
 		default boolean isOtherProgram(Address address) {
+			return false;
+		}
+
+		/**
+		 * Return whether the node at an open port is known to use another node table.
+		 */
+		default boolean usesOtherDatabase(Address address) {
 			return false;
 		}
 

@@ -18,12 +18,12 @@ import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.NodeContext;
-import io.processhub.cluster.hazelcast.MemberAddresses;
-import io.processhub.cluster.tls.NodeTls;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
-import org.springframework.util.ClassUtils;
+import io.processhub.cluster.hazelcast.MemberAddresses;
+import io.processhub.cluster.hazelcast.MemberNodeContext;
+import io.processhub.cluster.tls.NodeTls;
 
 /**
  * Starts a member with TLS, and fails the start if TLS cannot be enabled.
@@ -31,8 +31,6 @@ import org.springframework.util.ClassUtils;
 public final class TlsMember {
 
 	private static final Log logger = LogFactory.getLog(TlsMember.class);
-
-	private static final String ENTERPRISE = "com.hazelcast.instance.impl.EnterpriseNodeExtension";
 
 	private static final String ENCRYPTED = "processhub.tls";
 
@@ -47,7 +45,7 @@ public final class TlsMember {
 	}
 
 	static HazelcastInstance start(Config config, NodeTls tls, Function<NodeContext, HazelcastInstance> hazelcast) {
-		if (ClassUtils.isPresent(ENTERPRISE, config.getClassLoader())) {
+		if (MemberNodeContext.isEnterprise(config)) {
 			throw HazelcastClusterTlsException.enterprise();
 		}
 		logOtherPorts(config);

@@ -86,8 +86,8 @@ final class TlsNodeContext extends MemberNodeContext {
 			public Function<EndpointQualifier, ChannelInitializer> createChannelInitializerFn(ServerContext context) {
 				Function<EndpointQualifier, ChannelInitializer> plain = super.createChannelInitializerFn(context);
 				TlsNodeContext.this.used = true;
-				return (port) -> encrypts(port) ? (channel) -> initialize(channel, plain.apply(port), context)
-						: plain.apply(port);
+				return withCallbacks(node, (port) -> encrypts(port)
+						? (channel) -> initialize(channel, plain.apply(port), context) : plain.apply(port));
 			}
 
 			@Override

@@ -29,6 +29,18 @@ import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.instance.BuildInfoProvider;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.cluster.impl.TcpIpJoiner;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
 import io.processhub.cluster.ClusterSettings;
 import io.processhub.cluster.InMemoryNodeTable;
 import io.processhub.cluster.NodeRegistration;
@@ -39,11 +51,6 @@ import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterConfig;
 import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterMember;
 import io.processhub.cluster.tls.NodeTls;
 import io.processhub.cluster.tls.TlsMode;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -54,6 +61,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  */
 @Tag("integration")
 @Timeout(120)
+@ExtendWith(OutputCaptureExtension.class)
 class NodeTableDiscoveryTests {
 
 	private static final String VERSION = BuildInfoProvider.getBuildInfo().getVersion();
@@ -223,6 +231,70 @@ class NodeTableDiscoveryTests {
 		this.table.register(new Node("killed", "killed", List.of(address(1)), 10, VERSION, "certificate", true));
 		assertThatExceptionOfType(HazelcastClusterJoinException.class).isThrownBy(this::startInModeAllow)
 			.withMessageContaining("'killed'");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void nodeOnCopyOfTheDatabaseStartsAloneAndRemovesTheCopiedRow(boolean tls, CapturedOutput output) throws Exception {
+		HazelcastInstance production = start(0, this.table, tls, 30);
+		InMemoryNodeTable copy = new InMemoryNodeTable();
+		this.table.list().forEach((row) -> copy.register(row.node()));
+		copy.advance(NodeRegistration.STALE_AGE);
+		HazelcastInstance staging = start(1, copy, tls, 30);
+		assertThat(List.of(production, staging)).allMatch((member) -> member.getCluster().getMembers().size() == 1);
+		assertThat(copy.list()).flatMap((row) -> row.node().addresses()).containsExactly(address(1));
+		assertThat(this.table.list()).flatMap((row) -> row.node().addresses()).containsExactly(address(0));
+		assertThat(output).doesNotContain("TLS with", "cannot join");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void nodeThatHasLostTheDatabaseIsNotTakenForOneOnAnotherDatabase(boolean tls) throws Exception {
+		// The table of the first node stands for its failing connection to the database
+		start(0, this.table, tls, 30);
+		InMemoryNodeTable database = new InMemoryNodeTable();
+		this.table.list().forEach((row) -> database.register(row.node()));
+		this.table.setAvailable(false);
+		database.advance(NodeRegistration.STALE_AGE);
+		assertThatExceptionOfType(HazelcastClusterJoinException.class).isThrownBy(() -> start(1, database, tls, 2))
+			.withMessageContaining(address(0) + ", which has stopped its heartbeats");
+		assertThat(database.list()).flatMap((row) -> row.node().addresses()).containsExactly(address(0));
+	}
+
+	@Test
+	void nodeThatReadsTheSameTableButCannotRenewItsHeartbeatIsAwaited() throws Exception {
+		InMemoryNodeTable database = this.table;
+		start(0, new InMemoryNodeTable() {
+
+			@Override
+			public void register(Node node) {
+				database.register(node);
+			}
+
+			@Override
+			public boolean heartbeat(String id) {
+				return true;
+			}
+
+			@Override
+			public List<Row> list() {
+				return database.list();
+			}
+
+		}, false, 30);
+		Awaitility.await().until(() -> database.list().getFirst().node().joined());
+		database.advance(NodeRegistration.STALE_AGE);
+		assertThatExceptionOfType(HazelcastClusterJoinException.class).isThrownBy(() -> start(1, database, false, 2))
+			.withMessageContaining(address(0) + ", which has stopped its heartbeats");
+	}
+
+	private HazelcastInstance start(int index, NodeTable nodes, boolean tls, int maxJoinSeconds) throws Exception {
+		NodeRegistration registration = new NodeRegistration(nodes, 10);
+		Config config = HazelcastClusterConfig.create(settings(index, List.of()), registration)
+			.setProperty("hazelcast.max.join.seconds", String.valueOf(maxJoinSeconds));
+		return this.members.register(HazelcastClusterMember.start(config,
+				tls ? NodeTls.generate(registration, TlsMode.REQUIRE) : null, () -> {
+				}));
 	}
 
 	private void startInModeAllow() throws Exception {
