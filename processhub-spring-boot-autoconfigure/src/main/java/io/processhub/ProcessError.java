@@ -42,6 +42,7 @@ public record ProcessError(String id, @Nullable String node, Reason reason, Stri
 			case NOT_FOUND -> new ProcessNotFoundException(hub, this.id, text);
 			case UNKNOWN_TYPE -> new UnknownProcessTypeException(hub, this.id, text);
 			case PARTITIONED -> new HubPartitionedException(hub, this.id, text);
+			case OVERLOADED -> new NodeOverloadedException(hub, this.id, detailed);
 			case START_FAILED -> new ProcessStartException(hub, this.id, detailed);
 			case UNAVAILABLE, TIMEOUT, NODE_ABSENT -> new ProcessUnavailableException(hub, this.id, detailed);
 		};
@@ -91,7 +92,12 @@ public record ProcessError(String id, @Nullable String node, Reason reason, Stri
 		/**
 		 * The node on which the process must run is not in the cluster.
 		 */
-		NODE_ABSENT
+		NODE_ABSENT,
+
+		/**
+		 * The node has no memory left for the process.
+		 */
+		OVERLOADED
 
 	}
 

@@ -20,7 +20,6 @@ import com.hazelcast.core.HazelcastInstance;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -79,6 +78,7 @@ import io.processhub.diagnostics.WarningSource;
 import io.processhub.engine.HubEngineFactory;
 import io.processhub.engine.HubEngineStore;
 import io.processhub.memory.MemoryBudget;
+import io.processhub.memory.ProcessBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubMonitorFactory;
 import io.processhub.observation.HubObservations;
@@ -159,7 +159,7 @@ class HubHazelcastConfiguration {
 		NodeRegistration registration = beanFactory.getBeanProvider(NodeRegistration.class).getIfAvailable();
 		DeploymentCheck deployment = new DeploymentCheck(properties, beanFactory);
 		deployment.checkConfiguration();
-		MemoryBudget memory = memoryBudget(properties.messages().memoryLimit());
+		MemoryBudget memory = memoryBudget(properties);
 		boolean own = properties.cluster().ownInstance();
 		HazelcastInstance instance = own ? beanFactory.getBean(MEMBER, HazelcastInstance.class)
 				: hazelcastInstance.getObject();
@@ -236,22 +236,30 @@ class HubHazelcastConfiguration {
 		return new WarmUp(scheduler, () -> managed.obtain().stream().anyMatch(ManagedProcessHubs::hasOtherNodes));
 	}
 
-	private static MemoryBudget memoryBudget(@Nullable DataSize limit) {
+	private static MemoryBudget memoryBudget(ProcessHubProperties properties) {
+		long heap = Runtime.getRuntime().maxMemory();
+		long messages = memoryLimit("processhub.messages.memory-limit", properties.messages().memoryLimit(), heap / 3,
+				"a third");
+		long processes = memoryLimit("processhub.processes.memory-limit", properties.processes().memoryLimit(),
+				heap / 2, "half");
+		return new MemoryBudget(messages, new ProcessBudget(processes, JvmHeapGauge.create()));
+	}
+
+	private static long memoryLimit(String property, @Nullable DataSize limit, long defaultLimit, String defaultShare) {
 		if (limit == null) {
-			return MemoryBudget.ofHeap();
+			return defaultLimit;
 		}
 		if (limit.toMegabytes() < 1) {
-			throw new InvalidHubPropertyException("processhub.messages.memory-limit", limit,
+			throw new InvalidHubPropertyException(property, limit,
 					"Use a size of at least 1MB, with its unit, such as 256MB.");
 		}
 		long heap = Runtime.getRuntime().maxMemory();
 		if (limit.toBytes() >= heap) {
-			logger
-				.warn(("The property 'processhub.messages.memory-limit' is %d MB, but the maximum heap is only %d MB, "
-						+ "so the limit cannot prevent an OutOfMemoryError. The default is a third of the heap")
-					.formatted(limit.toMegabytes(), DataSize.ofBytes(heap).toMegabytes()));
+			logger.warn(("The property '%s' is %d MB, but the maximum heap is only %d MB, "
+					+ "so the limit cannot prevent an OutOfMemoryError. The default is %s of the heap")
+				.formatted(property, limit.toMegabytes(), DataSize.ofBytes(heap).toMegabytes(), defaultShare));
 		}
-		return new MemoryBudget(limit.toBytes());
+		return limit.toBytes();
 	}
 
 	@Bean

@@ -38,6 +38,7 @@ import org.springframework.util.unit.DataSize;
  * background once the application is ready and another node is present.
  * @param cluster Membership of this node in the cluster.
  * @param executor Threads that run processes.
+ * @param processes Memory limit of active processes.
  * @param messages Context propagation, retries and memory limit of messages.
  * @param observations Micrometer observations of hubs.
  * @param dashboard Dashboard, which shows the hubs in a browser.
@@ -50,8 +51,9 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 		@DefaultValue("hub-started") AcceptProcesses acceptProcesses,
 		@DefaultValue("true") boolean readinessFollowsQuorum, @DefaultValue("false") boolean showStates,
 		@DefaultValue("true") boolean warmUp, @NestedConfigurationProperty @DefaultValue ClusterProperties cluster,
-		@DefaultValue Executor executor, @DefaultValue Messages messages, @DefaultValue Observations observations,
-		@DefaultValue Dashboard dashboard, @NestedConfigurationProperty @DefaultValue StoreProperties store,
+		@DefaultValue Executor executor, @DefaultValue Processes processes, @DefaultValue Messages messages,
+		@DefaultValue Observations observations, @DefaultValue Dashboard dashboard,
+		@NestedConfigurationProperty @DefaultValue StoreProperties store,
 		@DefaultValue Map<String, HubProperties> hubs) {
 
 	static final String PREFIX = "processhub";
@@ -63,14 +65,15 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	}
 
 	/**
-	 * Create properties with the warm-up enabled.
+	 * Create properties with the warm-up enabled, and the default memory limit for
+	 * processes.
 	 */
 	public ProcessHubProperties(boolean enabled, @Nullable String nodeName, AcceptProcesses acceptProcesses,
 			boolean readinessFollowsQuorum, boolean showStates, ClusterProperties cluster, Executor executor,
 			Messages messages, Observations observations, Dashboard dashboard, StoreProperties store,
 			Map<String, HubProperties> hubs) {
-		this(enabled, nodeName, acceptProcesses, readinessFollowsQuorum, showStates, true, cluster, executor, messages,
-				observations, dashboard, store, hubs);
+		this(enabled, nodeName, acceptProcesses, readinessFollowsQuorum, showStates, true, cluster, executor,
+				new Processes(null), messages, observations, dashboard, store, hubs);
 	}
 
 	/**
@@ -83,6 +86,17 @@ public record ProcessHubProperties(@DefaultValue("true") boolean enabled, @Nulla
 	 */
 	public record Executor(@Nullable Integer workerThreads) {
 
+	}
+
+	/**
+	 * Properties of the active processes of a node.
+	 *
+	 * @param memoryLimit Heap budget for the active processes on this node, for all hubs
+	 * together. As the budget fills, the node passivates the least recently used stored
+	 * processes, and then refuses to start further ones. By default half of the maximum
+	 * heap.
+	 */
+	public record Processes(@Nullable DataSize memoryLimit) {
 	}
 
 	/**

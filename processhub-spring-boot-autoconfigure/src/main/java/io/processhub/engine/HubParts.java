@@ -19,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.util.Assert;
 
 import io.processhub.HubNode;
@@ -35,6 +34,7 @@ import io.processhub.engine.control.FailedReminders;
 import io.processhub.engine.control.IdlePassivator;
 import io.processhub.engine.control.LocalInstances;
 import io.processhub.engine.control.ManualMoves;
+import io.processhub.engine.control.MemoryEvictor;
 import io.processhub.engine.control.NodeCommands;
 import io.processhub.engine.control.ProcessPresence;
 import io.processhub.engine.control.ProcessReset;
@@ -138,6 +138,7 @@ import io.processhub.engine.streams.StreamTransport;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
+import io.processhub.engine.support.ProcessAdmission;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.MemberListUpdater;
@@ -193,6 +194,8 @@ final class HubParts {
 	final @Nullable MemberListUpdater memberList;
 
 	final ProcessSupervisor supervisor;
+
+	final ProcessAdmission admission;
 
 	final UnreadableStates unreadable;
 
@@ -317,6 +320,8 @@ final class HubParts {
 
 	final IdlePassivator idle;
 
+	final MemoryEvictor evictor;
+
 	final ReminderActivator due;
 
 	final FailedReminders failedReminders;
@@ -372,6 +377,7 @@ final class HubParts {
 		this.supervisor = new ProcessSupervisor(settings.hubId(), localNode, settings.supervisor(), codec,
 				this.context.scheduler(), ports.workers(), ports.userThreads(), ports.random(), this::reference,
 				listener, ports.observations(), ports.propagation(), ports.memory());
+		this.admission = new ProcessAdmission(this.context, this.supervisor.memory());
 		HubEnginePlacement placement = settings.placement();
 		NodeTraits traits = new NodeTraits((placement.zone() != null) ? placement.zone() : ports.membership().zone(),
 				placement.labels());
@@ -422,7 +428,8 @@ final class HubParts {
 		this.presence = new ProcessPresence(this.context, this.registry, this.synchronizer, this.sleeping);
 		StateTranscoder states = new StateTranscoder(codec);
 		this.stored = new StoredProcesses(this.context, this.registry, this.directory, this.nodes, this.requests, types,
-				requests, this.busy, this::stateLeft, this.sleeping, states, settings.durability().keepRemoved());
+				requests, this.busy, this::stateLeft, this.sleeping, states, settings.durability().keepRemoved(),
+				this.admission);
 		this.outdatedRows = new OutdatedRows(this.context, this.registry, this.nodes, readiness, requests,
 				(store != null && store.messages() != null) ? store.messages().codec() : null);
 		this.lost = new DirectoryRestorer(this.context, this.registry, this.directory, types, requests);
@@ -496,7 +503,8 @@ final class HubParts {
 		LocalStart localStart = new LocalStart(this.context, this.registry, this.directory, this.synchronizer,
 				this.nodes, this.busy, this.supervisor, this.replicas, this.events, activator, removal, replicator,
 				startErrors, this.stored,
-				new DemandCheck(this.context, this.registry, this.directory, this::findDemanded, this::readMessages));
+				new DemandCheck(this.context, this.registry, this.directory, this::findDemanded, this::readMessages),
+				this.admission);
 		this.starter = new Starter(this.context, this.nodes, this.requests, this.events, this.loads, readiness,
 				localStart, startErrors, this.directory);
 		SpecReader specs = new SpecReader(this.context, this.nodes, payloads, strategies.distribution(), this.lookup,
@@ -539,6 +547,7 @@ final class HubParts {
 				readiness, this.commands, this.stopper, specs, this.replacer);
 		this.idle = new IdlePassivator(this.context, this.registry, this.nodes, this.busy, this.supervisor, this.router,
 				this.stored, this.outageCopies, rollback, removal, readiness, this.sleeping);
+		this.evictor = new MemoryEvictor(this.context, readiness, this.supervisor.memory(), this.admission, this.idle);
 		this.due = new ReminderActivator(this.context, this.nodes, readiness, this.commands, this.sleeping);
 		this.restarter = new ProcessRestarter(this.context, this.lookup, this.synchronizer, this.requests, readiness,
 				this.presence, this.commands, this.replacer, this.localInstances);

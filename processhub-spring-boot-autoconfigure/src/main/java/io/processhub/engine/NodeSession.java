@@ -197,6 +197,7 @@ final class NodeSession {
 				}
 				this.hub.saver.start();
 				this.hub.idle.start();
+				this.hub.evictor.start();
 				this.hub.due.start();
 				this.hub.expiry.start();
 				this.hub.journalCleaner.start();
@@ -392,6 +393,7 @@ final class NodeSession {
 					: CompletableFuture.completedStage(null))
 			.thenCompose((moved) -> {
 				this.hub.reconciler.stop();
+				this.hub.admission.close();
 				this.joined = false;
 				Duration left = TimeLimit.remaining(this.hub.context, from + timeout.toNanos());
 				return handsOver ? this.hub.stateSaver.stopAndSave(left).thenRun(this.hub.stateSaver::logUnsaved)
@@ -494,6 +496,7 @@ final class NodeSession {
 		this.hub.recovery.close();
 		this.joined = false;
 		this.hub.reconciler.stop();
+		this.hub.evictor.stop();
 		this.hub.supervisor.stopPauseDetection();
 		this.membership.close();
 		this.rebalancing.close();

@@ -60,16 +60,28 @@ public final class MemoryBudget {
 
 	private final Map<Object, MemoryBudget> shares;
 
+	private final ProcessBudget processes;
+
 	/**
-	 * Create a budget.
+	 * Create the budget of a node whose active processes are not limited.
 	 * @param limit the limit in bytes
 	 */
 	public MemoryBudget(long limit) {
+		this(limit, ProcessBudget.unlimited());
+	}
+
+	/**
+	 * Create a budget.
+	 * @param limit the limit for the queues, in bytes
+	 * @param processes the separate budget for the active processes of the node
+	 */
+	public MemoryBudget(long limit, ProcessBudget processes) {
 		Assert.isTrue(limit > 0, "'limit' must be positive");
 		this.limit = limit;
 		this.used = new AtomicLong();
 		this.usedByShare = null;
 		this.shares = new ConcurrentHashMap<>();
+		this.processes = processes;
 	}
 
 	private MemoryBudget(MemoryBudget whole) {
@@ -77,6 +89,7 @@ public final class MemoryBudget {
 		this.used = whole.used;
 		this.usedByShare = new AtomicLong();
 		this.shares = whole.shares;
+		this.processes = whole.processes;
 	}
 
 	/**
@@ -117,6 +130,10 @@ public final class MemoryBudget {
 	 */
 	public static long withCopies(long bytes) {
 		return (bytes > LARGE) ? 3 * bytes : bytes;
+	}
+
+	public ProcessBudget processes() {
+		return this.processes;
 	}
 
 	public long limit() {

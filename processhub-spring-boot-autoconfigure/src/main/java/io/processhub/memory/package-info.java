@@ -4,7 +4,7 @@
  */
 
 /**
- * Limits the heap usage of queued messages and serialized values.
+ * Limits the heap usage of active processes, queued messages and serialized values.
  */
 @NullMarked
 package io.processhub.memory;

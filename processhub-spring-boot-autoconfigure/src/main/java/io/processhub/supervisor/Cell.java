@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
+import io.processhub.memory.EvictionCandidate;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.state.ProcessResult;
 import io.processhub.supervisor.CellPhase.Phase;
@@ -695,6 +696,28 @@ final class Cell extends StoppableCell {
 		if (idle == null || ticks * NANOS_PER_TICK < TimeUnit.NANOSECONDS.convert(idle)) {
 			return false;
 		}
+		return isAtRest(running);
+	}
+
+	/**
+	 * Describe the process if it may be passivated before its idle time has elapsed. That
+	 * must lose nothing, so the process must be stored, and have neither a timer nor a
+	 * loop.
+	 * @return the candidate, or {@code null} if the process has to stay active
+	 */
+	synchronized @Nullable EvictionCandidate asEvictionCandidate() {
+		OnDemand onDemand = type().onDemand();
+		Instance running = instance();
+		if (onDemand == null || running == null || !type().isStored() || running.hasTimers() || running.isRunnable()
+				|| onDemand.idleTime(spec(), false, false) == null || !isAtRest(running)) {
+			return null;
+		}
+		long now = Math.floorDiv(this.context.scheduler.nanoTime(), NANOS_PER_TICK);
+		long usedAt = (now - ((int) now - this.lastActiveAt)) * NANOS_PER_TICK;
+		return new EvictionCandidate(this.id, this.load.share, size(), usedAt, isWokenOnly());
+	}
+
+	private boolean isAtRest(Instance running) {
 		return phase() == Phase.UP && this.turn == null && !isEnding() && nextWork() == Work.NONE && isEmpty()
 				&& !running.hasSubscribers() && persistence().canPassivate();
 	}

@@ -126,6 +126,7 @@ final class CellActivator {
 	}
 
 	private void queue(Cell cell, @Nullable Cell before) {
+		cell.chargeBudget();
 		if (before == null || !before.whenTerminated(() -> queue(cell))) {
 			cell.queue();
 			this.context.startQueue.add(cell);

@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.util.Assert;
 
 import io.processhub.HubNode;
 import io.processhub.directory.StoredSpec;
 import io.processhub.observation.ProcessMonitor;
 import io.processhub.process.ProcessStart;
+import io.processhub.state.EncodedState;
 import io.processhub.state.ProcessResult;
 import io.processhub.state.Projection;
 import io.processhub.state.Reminders;
@@ -62,6 +62,17 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	private @Nullable SnapshotBatch snapshotBatch;
 
 	private @Nullable ReminderScheduler reminderScheduler;
+
+	/**
+	 * The bytes with which the process counts against the budget, or 0 if it does not.
+	 */
+	private int size;
+
+	/**
+	 * The serialized size of the state on which {@link #size} is based, or -1 if the
+	 * state has not been measured.
+	 */
+	private int measuredStateSize = -1;
 
 	CellProcess(SupervisorContext context, CellDescriptor descriptor, @Nullable NextStart nextStart, Phase first) {
 		super(context, descriptor.type(), first);
@@ -235,6 +246,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	 */
 	Instance beginInstance(ProcessStart cause, Snapshot state) {
 		assert Thread.holdsLock(this);
+		chargeBudget();
 		Instance created = new Instance(asCell(), spec(), this.descriptor.epoch(), replica().role(), cause);
 		this.instance = created;
 		this.persistence.onStart(state);
@@ -295,6 +307,51 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	 */
 	RestartHistory restartHistory() {
 		return (this.restarts != null) ? this.restarts : new RestartHistory(this.descriptor.restarts());
+	}
+
+	// The memory of the process
+
+	/**
+	 * Begin to count the process against the memory budget, with the state that it is
+	 * about to start with.
+	 */
+	synchronized void chargeBudget() {
+		if (this.size == 0 && phase() != Phase.GONE) {
+			byte[] state = (this.nextStart != null) ? this.nextStart.state() : null;
+			this.size = ProcessSize.of(type(), spec(), (state != null) ? state.length : 0);
+			this.load.share.add(this.id, this.size, this.context.scheduler.nanoTime());
+		}
+	}
+
+	/**
+	 * Update the size of the process if its state has changed considerably. Called by the
+	 * thread that has just serialized or deserialized the state.
+	 */
+	void measure(Object state, EncodedState encoded) {
+		int serialized = encoded.bytes().length;
+		if (this.measuredStateSize >= 0 && !ProcessSize.hasChanged(this.measuredStateSize, serialized)) {
+			return;
+		}
+		int measured = ProcessSize.of(type(), spec(), serialized, state);
+		synchronized (this) {
+			if (this.size != 0) {
+				this.load.share.resize(this.id, this.size, measured);
+				this.size = measured;
+				this.measuredStateSize = serialized;
+			}
+		}
+	}
+
+	void releaseBudget() {
+		assert Thread.holdsLock(this);
+		if (this.size != 0) {
+			this.load.share.remove(this.size);
+			this.size = 0;
+		}
+	}
+
+	int size() {
+		return this.size;
 	}
 
 	// Persistence, reminders and snapshots

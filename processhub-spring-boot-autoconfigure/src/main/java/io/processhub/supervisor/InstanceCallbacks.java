@@ -63,7 +63,10 @@ final class InstanceCallbacks {
 				instance.restored();
 			}
 			else if (handoverAware != null) {
-				if (state != null && restore(handoverAware, type, instance.cell().context.codec, state)) {
+				Object restored = (state != null)
+						? restoreValue(handoverAware, type, instance.cell().context.codec, state) : null;
+				if (state != null && restored != null) {
+					instance.cell().measure(restored, state);
 					instance.restored();
 				}
 				// A task queue loses no data if it starts without its state
@@ -162,14 +165,19 @@ final class InstanceCallbacks {
 		}
 	}
 
+	static boolean restore(HandoverAware<?> target, ProcessType type, PayloadCodec codec, EncodedState state) {
+		return restoreValue(target, type, codec, state) != null;
+	}
+
 	@SuppressWarnings("unchecked")
-	static <S> boolean restore(HandoverAware<S> target, ProcessType type, PayloadCodec codec, EncodedState state) {
+	private static <S> @Nullable Object restoreValue(HandoverAware<S> target, ProcessType type, PayloadCodec codec,
+			EncodedState state) {
 		try {
 			Object restored = type.serializer(codec).decode(state);
 			if (restored != null) {
 				target.restoreState((S) restored);
 			}
-			return restored != null;
+			return restored;
 		}
 		catch (RuntimeException | LinkageError ex) {
 			throw new UnreadableStateException(
@@ -199,7 +207,12 @@ final class InstanceCallbacks {
 
 	static @Nullable EncodedState serializeTarget(Instance instance) {
 		Object state = state(instance);
-		return (state != null) ? serializer(instance).encode(state) : instance.unknownState();
+		if (state == null) {
+			return instance.unknownState();
+		}
+		EncodedState encoded = serializer(instance).encode(state);
+		instance.cell().measure(state, encoded);
+		return encoded;
 	}
 
 	/**

@@ -136,6 +136,10 @@ public final class ProcessSupervisor {
 		return this.context.statistics;
 	}
 
+	public ProcessMemory memory() {
+		return this.context.processMemory;
+	}
+
 	public ProcessStates states() {
 		return this.states;
 	}

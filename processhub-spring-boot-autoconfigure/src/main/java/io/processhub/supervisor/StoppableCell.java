@@ -162,6 +162,7 @@ abstract sealed class StoppableCell extends CellProcess permits Cell {
 		if (this.load.bulkhead != null) {
 			this.load.bulkhead.remove((Cell) this);
 		}
+		releaseBudget();
 		becomeGone();
 	}
 

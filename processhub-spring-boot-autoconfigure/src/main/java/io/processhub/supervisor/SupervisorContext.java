@@ -108,6 +108,8 @@ final class SupervisorContext {
 
 	final MemoryBudget memory;
 
+	final ProcessMemory processMemory;
+
 	final MessageStatistics statistics;
 
 	final ExpiredCalls expired = new ExpiredCalls(this);
@@ -146,6 +148,7 @@ final class SupervisorContext {
 			Propagation propagation, MemoryBudget memory) {
 		this.hub = hub;
 		this.memory = memory;
+		this.processMemory = new ProcessMemory(memory.processes(), this.cells);
 		this.statistics = new MessageStatistics(scheduler, listener::methodFound);
 		this.node = node;
 		this.settings = settings;

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.diagnostics.MessageStatistics;
 import io.processhub.diagnostics.MethodStatistics;
 import io.processhub.memory.MemoryBudget;
+import io.processhub.memory.ProcessShare;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.supervisor.handler.MethodInvocation;
@@ -36,6 +37,11 @@ final class TypeLoad {
 	 * The share of the memory budget for the queues of the type.
 	 */
 	final MemoryBudget memory;
+
+	/**
+	 * The share of the budget for active processes.
+	 */
+	final ProcessShare share;
 
 	/**
 	 * Runs application code on the workers, in the task group of the type.
@@ -66,6 +72,7 @@ final class TypeLoad {
 	TypeLoad(SupervisorContext context, ProcessType type) {
 		this.name = type.currentName();
 		this.memory = context.memory.share(type.currentName());
+		this.share = context.processMemory.share(type);
 		this.workers = GroupedTask.executor(this, context::execute);
 		this.persistence = context.persistence.with(this.workers, this.memory);
 		this.statistics = context.statistics;

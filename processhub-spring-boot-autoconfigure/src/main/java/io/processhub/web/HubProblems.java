@@ -9,7 +9,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
@@ -17,6 +16,7 @@ import org.springframework.http.ProblemDetail;
 import io.processhub.CallTimeoutException;
 import io.processhub.IdempotencyKeyMismatchException;
 import io.processhub.InvalidProcessException;
+import io.processhub.NodeOverloadedException;
 import io.processhub.ProcessAlreadyStartedException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
@@ -82,6 +82,9 @@ final class HubProblems {
 
 	private static String detail(ProcessHubException failure) {
 		String process = (failure.getProcessId() != null) ? "process '" + failure.getProcessId() + "'" : "process";
+		if (failure instanceof NodeOverloadedException) {
+			return "The %s cannot be started at the moment. Try again later.".formatted(process);
+		}
 		if (failure instanceof ProcessUnavailableException) {
 			return "The %s is unavailable. The request may or may not have been handled.".formatted(process);
 		}

@@ -18,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.test.util.ReflectionTestUtils;
 
 import io.processhub.cluster.Broadcast;
@@ -37,6 +36,7 @@ import io.processhub.engine.TestCluster.Sent;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.memory.MemoryBudget;
+import io.processhub.memory.ProcessBudget;
 import io.processhub.wire.WireWriter;
 
 /**
@@ -110,7 +110,8 @@ final class Member implements Membership, Messaging, Broadcast, Directory, LoadS
 	Member(TestCluster cluster, String name) {
 		this.cluster = cluster;
 		this.name = name;
-		this.memory = new MemoryBudget(cluster.memoryLimit);
+		this.memory = new MemoryBudget(cluster.memoryLimit,
+				new ProcessBudget(cluster.processMemoryLimit, cluster.heap));
 		this.engine = cluster.engine(this);
 		this.hub = new ProcessHubTemplate(this.engine);
 	}

@@ -30,7 +30,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.test.util.ReflectionTestUtils;
 
 import io.processhub.HubFuture;
@@ -49,6 +48,7 @@ import io.processhub.directory.SlotReply;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
+import io.processhub.memory.HeapGauge;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
@@ -115,6 +115,13 @@ final class TestCluster {
 	 * The memory budget of the members that join from now on.
 	 */
 	long memoryLimit = 1L << 30;
+
+	/**
+	 * The budget for the active processes of the members that join from now on.
+	 */
+	long processMemoryLimit = Long.MAX_VALUE;
+
+	HeapGauge heap = HeapGauge.NONE;
 
 	/**
 	 * The settings for the durable messages of the members that join from now on.

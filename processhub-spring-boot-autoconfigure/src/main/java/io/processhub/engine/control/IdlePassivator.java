@@ -172,17 +172,47 @@ public final class IdlePassivator {
 	 * continues with the places that are free.
 	 */
 	private void passivateNext(PassivationQueue queue) {
-		List<String> ids = (this.readiness.mayAct() && this.stored.isStoreResponsive()) ? queue.take() : List.of();
-		if (ids.isEmpty()) {
-			return;
+		List<String> ids = isAbleToPassivate() ? queue.take() : List.of();
+		if (!ids.isEmpty()) {
+			passivateBatch(ids, (id) -> queue.release(), () -> passivateNext(queue));
 		}
+	}
+
+	boolean isAbleToPassivate() {
+		return this.readiness.mayAct() && this.stored.isStoreResponsive();
+	}
+
+	/**
+	 * Passivate processes whose idle time has not elapsed, to free their memory.
+	 * @param listener called once for each process, whether or not it was passivated
+	 */
+	void passivateEarly(List<String> ids, Consumer<String> listener) {
+		Set<String> staticIds = this.nodes.staticProcesses().keySet();
+		boolean able = isAbleToPassivate();
+		List<String> batch = new ArrayList<>();
+		for (String id : ids) {
+			ProcessRecord record = this.registry.get(id);
+			if (able && record != null && !staysActive(record.spec(), staticIds)) {
+				batch.add(id);
+			}
+			else {
+				listener.accept(id);
+			}
+		}
+		if (!batch.isEmpty()) {
+			passivateBatch(batch, listener, () -> {
+			});
+		}
+	}
+
+	private void passivateBatch(List<String> ids, Consumer<String> listener, Runnable whenDone) {
 		BusyIds.Marks marks = this.busy.markEach(List.of());
 		Set<String> unfinished = ConcurrentHashMap.newKeySet();
 		unfinished.addAll(ids);
 		Consumer<String> finished = (id) -> {
 			marks.release(id);
 			if (unfinished.remove(id)) {
-				queue.release();
+				listener.accept(id);
 			}
 		};
 		CompletableFuture.completedStage(ids)
@@ -192,7 +222,7 @@ public final class IdlePassivator {
 				if (failure != null) {
 					logger.warn("Hub '%s' could not passivate idle processes".formatted(this.context.hubId()), failure);
 				}
-				passivateNext(queue);
+				whenDone.run();
 			}, this.context.background());
 	}
 

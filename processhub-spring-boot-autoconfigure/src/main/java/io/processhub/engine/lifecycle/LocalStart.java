@@ -39,6 +39,7 @@ import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.rows.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.ProcessAdmission;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -90,6 +91,8 @@ public final class LocalStart {
 
 	private final DemandCheck demand;
 
+	private final ProcessAdmission admission;
+
 	/**
 	 * The start requests in progress, by request token. They are tracked because a retry
 	 * of a request can arrive while the original is still in progress.
@@ -99,7 +102,7 @@ public final class LocalStart {
 	public LocalStart(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Replicas replicas, HookEvents events,
 			Activator activator, InstanceRemoval removal, Replicator replicator, StartErrors startErrors,
-			StoredProcesses stored, DemandCheck demand) {
+			StoredProcesses stored, DemandCheck demand, ProcessAdmission admission) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -115,6 +118,7 @@ public final class LocalStart {
 		this.startErrors = startErrors;
 		this.stored = stored;
 		this.demand = demand;
+		this.admission = admission;
 	}
 
 	/**
@@ -138,7 +142,7 @@ public final class LocalStart {
 		}
 		return this.events
 			.afterHooks(this.events.starting(StartCause.REQUESTED, ids(request.specs())),
-					() -> claim(request, deadline))
+					() -> admit(request, deadline))
 			.whenComplete((outcomes, failure) -> {
 				this.inProgress.remove(request.token(), attempt);
 				if (outcomes != null) {
@@ -148,6 +152,26 @@ public final class LocalStart {
 					attempt.outcomes().completeExceptionally(failure);
 				}
 			});
+	}
+
+	/**
+	 * Claim and run the processes as the node has room for them. A refused process leaves
+	 * no trace in the directory or the store.
+	 */
+	private CompletionStage<Map<String, StartOutcome>> admit(ProcessStartRequest request, long deadline) {
+		ProcessAdmission.Batch<StoredSpec, Map<String, StartOutcome>> batch = new ProcessAdmission.Batch<>(
+				(spec) -> spec, this::isMissing, (specs) -> claim(request.withSpecs(specs), deadline),
+				(specs) -> CompletableFuture.completedStage(this.startErrors.overloaded(specs)), request.isWake());
+		return this.admission.admitOrRefuse(request.specs(), batch, deadline).thenApply((portions) -> {
+			Map<String, StartOutcome> outcomes = portions.getFirst();
+			portions.stream().skip(1).forEach(outcomes::putAll);
+			return outcomes;
+		});
+	}
+
+	private boolean isMissing(StoredSpec spec) {
+		ProcessRecord known = this.registry.get(spec.id());
+		return known == null || known.state() == ProcessState.FAILED;
 	}
 
 	private CompletionStage<Map<String, StartOutcome>> claim(ProcessStartRequest request, long deadline) {

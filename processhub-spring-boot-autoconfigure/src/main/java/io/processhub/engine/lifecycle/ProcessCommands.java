@@ -245,13 +245,14 @@ public final class ProcessCommands {
 	}
 
 	/**
-	 * Return whether the hub rejected the whole start, because processes already exist or
-	 * the node has no quorum.
+	 * Return whether the hub rejected the whole start, because processes already exist,
+	 * or a node has no quorum or no memory.
 	 */
 	private static boolean isRefused(StartResult result) {
 		return result.status() == Status.FAILED && result.errors()
 			.stream()
-			.allMatch((error) -> error.reason() == Reason.ALREADY_STARTED || error.reason() == Reason.PARTITIONED);
+			.allMatch((error) -> error.reason() == Reason.ALREADY_STARTED || error.reason() == Reason.PARTITIONED
+					|| error.reason() == Reason.OVERLOADED);
 	}
 
 	/**

@@ -56,6 +56,13 @@ public final class StartErrors {
 		return fail(specs, Reason.TIMEOUT, "The directory did not answer in time");
 	}
 
+	Map<String, StartOutcome> overloaded(Collection<StoredSpec> specs) {
+		return fail(specs, Reason.OVERLOADED,
+				("Node %s has no memory left for further processes. Add nodes, raise the heap or "
+						+ "'processhub.processes.memory-limit', or let stored processes be passivated")
+					.formatted(this.context.node().name()));
+	}
+
 	Failed failed(String id, Throwable failure) {
 		return new Failed(
 				new ProcessError(id, this.context.node().name(), reason(failure), ErrorText.withRoot(failure)));

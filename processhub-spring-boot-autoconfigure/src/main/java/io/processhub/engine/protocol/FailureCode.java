@@ -18,6 +18,7 @@ import io.processhub.IdempotencyKeyMismatchException;
 import io.processhub.MailboxFullException;
 import io.processhub.MessageHandlerException;
 import io.processhub.MessageSerializationException;
+import io.processhub.NodeOverloadedException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessNotFoundException;
@@ -64,7 +65,10 @@ public enum FailureCode {
 	NOT_RUNNING(HubNotRunningException.class),
 
 	/** The idempotency key belongs to a different call. */
-	KEY_MISMATCH(IdempotencyKeyMismatchException.class);
+	KEY_MISMATCH(IdempotencyKeyMismatchException.class),
+
+	/** The node has no memory left for the process. */
+	OVERLOADED(NodeOverloadedException.class);
 
 	private static final FailureCode[] FAILURES = values();
 
@@ -182,6 +186,7 @@ public enum FailureCode {
 			case PARTITIONED -> new HubPartitionedException(hub, processId, text);
 			case NOT_RUNNING -> new HubNotRunningException(hub, processId, text);
 			case KEY_MISMATCH -> new IdempotencyKeyMismatchException(hub, processId, text);
+			case OVERLOADED -> new NodeOverloadedException(hub, processId, text);
 		};
 	}
 

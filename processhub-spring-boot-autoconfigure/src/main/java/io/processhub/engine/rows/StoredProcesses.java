@@ -38,6 +38,7 @@ import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.ProcessAdmission;
 import io.processhub.engine.view.Nodes;
 import io.processhub.process.ProcessStart;
 import io.processhub.registry.Registry;
@@ -105,6 +106,8 @@ public final class StoredProcesses {
 
 	private final StaleRowCleaner staleRows;
 
+	private final ProcessAdmission admission;
+
 	/**
 	 * The epochs of the rows that were created for starts in progress. Such a row is
 	 * removed if its start fails.
@@ -114,7 +117,8 @@ public final class StoredProcesses {
 	public StoredProcesses(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
 			Requests requests, Map<String, ProcessType> types, StoreRequests store, BusyIds busy,
 			Function<Activation, @Nullable StateSave> unsavedState, PassivatedProcesses passivated,
-			StateTranscoder states, Duration keepRemoved) {
+			StateTranscoder states, Duration keepRemoved, ProcessAdmission admission) {
+		this.admission = admission;
 		this.nodes = nodes;
 		this.passivated = passivated;
 		this.context = context;
@@ -156,7 +160,7 @@ public final class StoredProcesses {
 	 * any more, and then start the processes. Processes whose type is not persisted in
 	 * the store are passed through unchanged. A stored process is marked as busy until it
 	 * has been passed to {@code start}, because the reconciler would otherwise consider
-	 * it missing.
+	 * it missing. Its state is loaded only when the node has room for it.
 	 * @param start called for each group of processes as soon as the group is ready, so
 	 * that a locked row delays only its own process
 	 * @return completes with the results of all calls of {@code start}
@@ -169,11 +173,28 @@ public final class StoredProcesses {
 		this.busy.mark(ids(stored));
 		CompletionStage<List<T>> results = others.activations().isEmpty() ? CompletableFuture.completedStage(List.of())
 				: CompletableFuture.completedStage(others).thenCompose(start).thenApply(Collections::singletonList);
+		if (stored.isEmpty()) {
+			return results;
+		}
+		ProcessAdmission.Batch<Activation, List<T>> batch = new ProcessAdmission.Batch<>(Activation::spec,
+				this::isWanted, (portion) -> takeInBatches(portion, start), (refused) -> startNone(refused, start),
+				true);
+		return results.thenCombine(this.admission.admit(stored, batch),
+				(first, portions) -> portions.stream().reduce(first, Lists::concat));
+	}
+
+	private <T> CompletionStage<List<T>> takeInBatches(List<Activation> stored,
+			Function<Taken, CompletionStage<T>> start) {
+		CompletionStage<List<T>> results = CompletableFuture.completedStage(List.of());
 		for (int from = 0; from < stored.size(); from += BATCH) {
 			results = results.thenCombine(take(stored.subList(from, Math.min(from + BATCH, stored.size())), start, 0),
 					Lists::concat);
 		}
 		return results;
+	}
+
+	private <T> CompletionStage<List<T>> startNone(List<Activation> batch, Function<Taken, CompletionStage<T>> start) {
+		return start(batch, (taken) -> batch.forEach((each) -> unwanted(each, taken)), start);
 	}
 
 	private static List<String> ids(List<Activation> activations) {
@@ -183,7 +204,7 @@ public final class StoredProcesses {
 	private <T> CompletionStage<List<T>> take(List<Activation> batch, Function<Taken, CompletionStage<T>> start,
 			int retries) {
 		if (batch.stream().noneMatch(this::isWanted)) {
-			return start(batch, (taken) -> batch.forEach((each) -> unwanted(each, taken)), start);
+			return startNone(batch, start);
 		}
 		Set<String> inDoubt = batch.stream()
 			.filter((each) -> isWanted(each) && this.store.commits().isInDoubt(each.spec().id(), each.epoch()))
