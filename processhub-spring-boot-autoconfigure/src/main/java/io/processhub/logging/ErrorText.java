@@ -18,6 +18,8 @@ public final class ErrorText {
 	 */
 	public static final int MAX_LENGTH = 8192;
 
+	private static final int KEPT_LENGTH = 300;
+
 	private static final int MAX_CAUSES = 50;
 
 	private ErrorText() {
@@ -86,6 +88,16 @@ public final class ErrorText {
 
 	private static String describeUnreadable(Throwable error, Throwable why) {
 		return "%s (its message is unreadable: %s)".formatted(error.getClass().getName(), why.getClass().getName());
+	}
+
+	/**
+	 * Omit the middle of a message that is far longer than any description, because it
+	 * quotes oversized input. The remedy is at the end of a message.
+	 */
+	public static String abbreviate(String message) {
+		return (message.length() > 2 * MAX_LENGTH)
+				? message.substring(0, KEPT_LENGTH) + " … " + message.substring(message.length() - KEPT_LENGTH)
+				: message;
 	}
 
 	private static String truncate(String text) {

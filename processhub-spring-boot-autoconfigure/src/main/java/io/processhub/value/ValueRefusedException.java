@@ -11,6 +11,8 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.logging.EscapingLog;
+
 /**
  * Thrown by a codec when a value would not be read back with its class, content and
  * ordering. It carries the path of the offending part, its class, the reason and the
@@ -25,6 +27,8 @@ public final class ValueRefusedException extends RuntimeException {
 	private static final long serialVersionUID = 1L;
 
 	private static final int MAX_KEY_LENGTH = 40;
+
+	private static final int PATH_END_LENGTH = 60;
 
 	private final String typeName;
 
@@ -111,7 +115,8 @@ public final class ValueRefusedException extends RuntimeException {
 	 */
 	public static String entrySegment(@Nullable Object key) {
 		boolean simple = key == null || key instanceof String || key instanceof Number;
-		String text = (key instanceof Enum<?> constant) ? constant.name() : simple ? String.valueOf(key) : "*";
+		String text = (key instanceof Enum<?> constant) ? constant.name()
+				: simple ? EscapingLog.escape(String.valueOf(key)) : "*";
 		return "[" + ((text.length() <= MAX_KEY_LENGTH) ? text : "*") + "]";
 	}
 
@@ -154,8 +159,33 @@ public final class ValueRefusedException extends RuntimeException {
 
 	@Override
 	public String getMessage() {
-		return "%s (%s) is refused because %s. %s".formatted(this.path.isEmpty() ? "The value" : "'" + this.path + "'",
-				this.typeName, this.reason, this.remedy);
+		return "%s (%s) is refused because %s. %s".formatted(
+				this.path.isEmpty() ? "The value" : "'" + shortPath() + "'", this.typeName, this.reason, this.remedy);
+	}
+
+	/**
+	 * Return the path without its middle if it is long. Its beginning names the field to
+	 * look at, and its end the offending part.
+	 */
+	private String shortPath() {
+		int length = this.path.length();
+		if (length <= 3 * PATH_END_LENGTH) {
+			return this.path;
+		}
+		int head = PATH_END_LENGTH;
+		while (head < 2 * PATH_END_LENGTH && !beginsSegment(head)) {
+			head++;
+		}
+		int tail = length - PATH_END_LENGTH;
+		while (tail > head && !beginsSegment(tail)) {
+			tail--;
+		}
+		tail = Math.max(tail, length - 2 * PATH_END_LENGTH);
+		return this.path.substring(0, head) + " … " + this.path.substring(tail);
+	}
+
+	private boolean beginsSegment(int index) {
+		return this.path.charAt(index) == '.' || this.path.charAt(index) == '[';
 	}
 
 }

@@ -26,7 +26,8 @@ import io.processhub.test.ManualTime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link RateLimitedLog}, {@link SafeLog} and {@link ErrorText}.
+ * Tests for {@link RateLimitedLog}, {@link SafeLog}, {@link EscapingLog} and
+ * {@link ErrorText}.
  */
 @Timeout(60)
 @ExtendWith(OutputCaptureExtension.class)
@@ -76,6 +77,13 @@ class LoggingTests {
 		Exception cause = new Exception("cause");
 		assertThat(ErrorText.rootMessage(new Exception("outer", new Exception("inner", cause)))).isEqualTo("cause");
 		assertThat(ErrorText.rootMessage(cause)).isEqualTo("cause");
+	}
+
+	@Test
+	void controlCharactersAreEscapedAndOtherTextIsKept(CapturedOutput output) {
+		String separator = Character.toString(0x2028);
+		EscapingLog.of(LoggingTests.class).warn("a\r\nb\tc\033[2J" + separator + "C:\\temp");
+		assertThat(output).contains("a\\r\\nb\\tc\\u001b[2J\\u2028C:\\temp");
 	}
 
 }

@@ -38,4 +38,16 @@ class ValueRefusedExceptionTests {
 		assertThat(ValueRefusedException.find(new IllegalStateException())).isNull();
 	}
 
+	@Test
+	void messageOmitsTheMiddleOfALongPath() {
+		this.refusal.inField("owner");
+		for (int i = 0; i < 600; i++) {
+			this.refusal.inField("next");
+		}
+		assertThat(this.refusal.inField("chain").getMessage()).startsWith("'chain.next.next")
+			.contains(".next … .next", ".next.owner' (java.lang.Thread)")
+			.hasSizeLessThan(250);
+		assertThat(this.refusal.getPath()).isEqualTo("chain" + ".next".repeat(600) + ".owner");
+	}
+
 }

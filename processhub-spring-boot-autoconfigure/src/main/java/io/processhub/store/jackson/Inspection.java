@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamConstraintsException;
 
 import io.processhub.value.ValueRefusedException;
 
@@ -256,6 +257,10 @@ final class Inspection {
 		if (nested != null) {
 			return ((failure.getCause() instanceof KeyModule.RefusedKeyException key) ? key.mapAt(position) : position)
 				.locate(nested);
+		}
+		if (failure instanceof StreamConstraintsException) {
+			// Writing is only limited in depth. Omit the cause, which lists each level
+			return Doubt.DEPTH.refuse(typeName, position, null);
 		}
 		String path = position.pattern();
 		return ((this.doubts != null) ? this.doubts.values().stream() : Stream.<Doubted>empty())

@@ -198,6 +198,16 @@ class RefusedValuesTests {
 		assertThatThrownBy(() -> CODEC.read(json, field(Object.class))).hasMessageContaining("allowed-packages");
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 550, 5000 })
+	void deepNestingIsRefusedWithAShortMessageThatNamesTheDepth(int levels) {
+		Link chain = Stream.iterate(new Link(null), Link::new).skip(levels).findFirst().orElseThrow();
+		assertThatExceptionOfType(ValueRefusedException.class).isThrownBy(() -> CODEC.write(chain, Link.class))
+			.withMessageContainingAll("nested too deeply", "flat list")
+			.withNoCause()
+			.satisfies((ex) -> assertThat(ex.getMessage()).hasSizeLessThan(400));
+	}
+
 	record Twins(List<Ticket> all, Ticket current, Seat one, Seat other) {
 	}
 
@@ -286,6 +296,9 @@ class RefusedValuesTests {
 
 		final List<Pet> pets = new ArrayList<>();
 
+	}
+
+	record Link(@Nullable Link next) {
 	}
 
 	record Pet(Owner owner) {
