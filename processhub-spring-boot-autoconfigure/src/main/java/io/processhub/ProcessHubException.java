@@ -7,6 +7,9 @@ package io.processhub;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
+
 /**
  * Base class of the exceptions that a hub throws. The message names the hub and the
  * process, describes the problem, and suggests a remedy.
@@ -39,9 +42,20 @@ public class ProcessHubException extends RuntimeException {
 	 * @param cause the cause, or {@code null} if there is none
 	 */
 	public ProcessHubException(String hub, @Nullable String processId, String message, @Nullable Throwable cause) {
-		super(message, cause);
+		super((message != null) ? ErrorText.abbreviate(escapeId(message, processId)) : null, cause);
 		this.hub = hub;
 		this.processId = processId;
+	}
+
+	/**
+	 * Escape line breaks in the id, because applications log the message.
+	 */
+	private static String escapeId(String message, @Nullable String id) {
+		if (id == null) {
+			return message;
+		}
+		String escaped = EscapingLog.escape(id);
+		return escaped.equals(id) ? message : message.replace(id, escaped);
 	}
 
 	/**

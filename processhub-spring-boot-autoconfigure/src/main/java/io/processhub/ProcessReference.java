@@ -151,7 +151,8 @@ public interface ProcessReference {
 	 * <p>
 	 * The new reference supports neither one-way messages nor streams, and cannot itself
 	 * be sent to another node.
-	 * @param key identifies the operation among the calls to this process
+	 * @param key identifies the operation among the calls to this process, in at most
+	 * 4,096 characters
 	 * @return the new reference
 	 * @throws IllegalStateException if this reference is durable or one-way
 	 */

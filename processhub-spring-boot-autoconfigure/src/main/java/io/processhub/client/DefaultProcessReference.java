@@ -17,6 +17,7 @@ import io.processhub.ProcessReference;
 import io.processhub.ProcessSpec;
 import io.processhub.SendOptions;
 import io.processhub.client.ProcessProxy.Mode;
+import io.processhub.memory.NameLimit;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
@@ -159,7 +160,7 @@ public record DefaultProcessReference(ReferenceTarget target, Mode mode, @Nullab
 
 	@Override
 	public ProcessReference withIdempotencyKey(String key) {
-		Assert.hasText(key, "'key' must not be empty");
+		NameLimit.check("key", key);
 		return new DefaultProcessReference(this.target, this.mode, this.sendOptions, key);
 	}
 

@@ -26,7 +26,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.KotlinDetector;
@@ -36,6 +35,7 @@ import org.springframework.util.ReflectionUtils;
 
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
+import io.processhub.logging.EscapingLog;
 import io.processhub.propagation.Propagation;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.handler.DeclaredCollections;
@@ -50,7 +50,7 @@ import io.processhub.work.WorkerFuture;
  */
 public final class ProcessProxy implements InvocationHandler {
 
-	private static final Log logger = LogFactory.getLog(ProcessProxy.class);
+	private static final Log logger = EscapingLog.of(ProcessProxy.class);
 
 	private static final List<String> STREAMS = List.of("java.util.concurrent.Flow$Publisher",
 			"org.reactivestreams.Publisher", "java.util.stream.BaseStream", "java.util.Iterator");

@@ -55,6 +55,7 @@ import io.processhub.hook.HookHandler;
 import io.processhub.hook.HookKey;
 import io.processhub.hook.HookOperations;
 import io.processhub.hook.HookPayload;
+import io.processhub.memory.NameLimit;
 
 /**
  * The implementation of {@link ProcessHubOperations} and {@link HookOperations}.
@@ -130,7 +131,7 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 
 	@Override
 	public EnsureFuture ensure(String tag, Collection<ProcessSpec> specs, StartOptions options) {
-		Assert.hasText(tag, "'tag' must not be empty");
+		NameLimit.check("tag", tag);
 		Assert.notNull(specs, "'specs' must not be null");
 		Assert.notNull(options, "'options' must not be null");
 		return new EnsureFuture(this.engine.ensureProcesses(tag, new ArrayList<>(specs), options));
@@ -219,7 +220,7 @@ public class ProcessHubTemplate implements ProcessHubOperations, HookOperations 
 
 	@Override
 	public TaskOperations tasks(String name) {
-		Assert.hasText(name, "'name' must not be empty");
+		NameLimit.check("name", name);
 		return new DefaultTaskOperations(this.engine, name);
 	}
 

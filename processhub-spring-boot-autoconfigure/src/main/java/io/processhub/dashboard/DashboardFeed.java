@@ -16,13 +16,13 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 import io.processhub.core.ProcessHubs;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 
 /**
@@ -36,7 +36,7 @@ import io.processhub.logging.RateLimitedLog;
  */
 public final class DashboardFeed implements SmartLifecycle {
 
-	private static final RateLimitedLog logger = new RateLimitedLog(LogFactory.getLog(DashboardFeed.class),
+	private static final RateLimitedLog logger = new RateLimitedLog(EscapingLog.of(DashboardFeed.class),
 			System::nanoTime);
 
 	private static final int MAX_VIEWERS = 50;

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessHubException;
@@ -20,6 +19,7 @@ import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessInfo;
 import io.processhub.ProcessSpec;
 import io.processhub.StateInfo;
+import io.processhub.logging.EscapingLog;
 
 /**
  * The details that the dashboard shows for one process.
@@ -33,7 +33,7 @@ import io.processhub.StateInfo;
 record ProcessDetails(ProcessInfo process, @Nullable ProcessSpec spec, @Nullable StateInfo saved,
 		List<EventSummary> history) {
 
-	private static final Log logger = LogFactory.getLog(ProcessDetails.class);
+	private static final Log logger = EscapingLog.of(ProcessDetails.class);
 
 	private static final Duration STATE_INFO_TIMEOUT = Duration.ofSeconds(1);
 

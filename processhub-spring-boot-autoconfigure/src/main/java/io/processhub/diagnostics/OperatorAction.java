@@ -14,13 +14,13 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
 
 import io.processhub.HubNotRunningException;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 
 /**
  * An action of the endpoint or the dashboard, which is recorded in the journals of the
@@ -32,7 +32,7 @@ import io.processhub.logging.ErrorText;
  */
 public record OperatorAction(String name, @Nullable String id, String operator) {
 
-	private static final Log logger = LogFactory.getLog(OperatorAction.class);
+	private static final Log logger = EscapingLog.of(OperatorAction.class);
 
 	private static final long TIMEOUT_SECONDS = 2;
 

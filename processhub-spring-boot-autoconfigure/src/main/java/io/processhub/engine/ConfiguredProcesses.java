@@ -16,13 +16,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.ProcessError;
 import io.processhub.ProcessSpec;
 import io.processhub.StartOptions;
 import io.processhub.StartResult;
 import io.processhub.engine.protocol.FailureCode;
+import io.processhub.logging.EscapingLog;
 import io.processhub.time.Backoff;
 
 /**
@@ -33,7 +33,7 @@ import io.processhub.time.Backoff;
  */
 final class ConfiguredProcesses {
 
-	private static final Log logger = LogFactory.getLog(ConfiguredProcesses.class);
+	private static final Log logger = EscapingLog.of(ConfiguredProcesses.class);
 
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(2));
 

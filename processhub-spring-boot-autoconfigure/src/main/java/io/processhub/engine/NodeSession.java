@@ -16,7 +16,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
@@ -34,6 +33,7 @@ import io.processhub.engine.tasks.TaskDispatcher;
 import io.processhub.engine.view.MemberListUpdater;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.hook.HookDispatcher;
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.MessagePolicy;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.definition.ProcessType;
@@ -45,7 +45,7 @@ import io.processhub.time.Backoff;
  */
 final class NodeSession {
 
-	private static final Log logger = LogFactory.getLog(NodeSession.class);
+	private static final Log logger = EscapingLog.of(NodeSession.class);
 
 	/**
 	 * How long a stopping hub waits for an unresponsive store.

@@ -11,11 +11,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.StartupWatchdog;
 
 /**
@@ -24,7 +24,7 @@ import io.processhub.logging.StartupWatchdog;
  */
 final class StartupSteps {
 
-	private static final Log logger = LogFactory.getLog(StartupSteps.class);
+	private static final Log logger = EscapingLog.of(StartupSteps.class);
 
 	private static final Duration TIMEOUT = StartupWatchdog.TIMEOUT;
 

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.util.Assert;
 
@@ -24,6 +23,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.view.Cluster;
+import io.processhub.logging.EscapingLog;
 
 /**
  * Completes a deployment that has changed or removed static processes. The oldest node
@@ -32,7 +32,7 @@ import io.processhub.engine.view.Cluster;
  */
 final class StaticProcessReconciler {
 
-	private static final Log logger = LogFactory.getLog(StaticProcessReconciler.class);
+	private static final Log logger = EscapingLog.of(StaticProcessReconciler.class);
 
 	/**
 	 * The ids that any node has declared, until their removal has been reported.

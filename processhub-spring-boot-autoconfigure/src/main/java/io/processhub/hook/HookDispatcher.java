@@ -20,10 +20,10 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.hook.HookHandlers.Registered;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
@@ -58,7 +58,7 @@ public final class HookDispatcher extends HookHandlers {
 	 */
 	static final int MAX_QUEUED_EVENTS = 100_000;
 
-	private static final Log logger = LogFactory.getLog(HookDispatcher.class);
+	private static final Log logger = EscapingLog.of(HookDispatcher.class);
 
 	private final String hub;
 

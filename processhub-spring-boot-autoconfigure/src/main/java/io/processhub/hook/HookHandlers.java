@@ -14,11 +14,11 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 
 /**
@@ -28,7 +28,7 @@ import io.processhub.logging.RateLimitedLog;
  */
 public class HookHandlers implements HookOperations {
 
-	private static final Log logger = LogFactory.getLog(HookDispatcher.class);
+	private static final Log logger = EscapingLog.of(HookDispatcher.class);
 
 	private static final Registered[] NONE = {};
 

@@ -13,9 +13,9 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 import io.micrometer.observation.ObservationRegistry;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 
 /**
@@ -25,7 +25,7 @@ import io.processhub.logging.RateLimitedLog;
  */
 public final class HubObservations {
 
-	private static final Log logger = LogFactory.getLog(HubObservations.class);
+	private static final Log logger = EscapingLog.of(HubObservations.class);
 
 	private static final int MAX_LISTED_IDS = 3;
 

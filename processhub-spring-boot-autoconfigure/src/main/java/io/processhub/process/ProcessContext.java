@@ -191,7 +191,7 @@ public interface ProcessContext {
 	 * if a release that added it to an existing process is replaced by one without its
 	 * handler.
 	 * @param name the name of the reminder, which replaces any existing reminder with the
-	 * same name
+	 * same name. It has at most 4,096 characters
 	 * @param when the schedule. The clocks of the nodes must be synchronized
 	 * @param message the message, which is dispatched to the handler for its type
 	 * @throws IllegalStateException if the process is a {@link HubRunnable}, has several

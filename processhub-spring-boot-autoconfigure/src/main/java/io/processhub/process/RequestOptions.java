@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.memory.NameLimit;
+
 /**
  * Options for a {@linkplain ProcessContext#request(String, Object, RequestOptions)
  * request} that can be cancelled. Such a request is also cancelled when its requester is
@@ -39,11 +41,12 @@ public final class RequestOptions {
 	/**
 	 * Return the options of a request with a name. Requests of one process that share a
 	 * name are cancelled together.
-	 * @param name the name to pass to {@link ProcessContext#cancelRequest}
+	 * @param name the name to pass to {@link ProcessContext#cancelRequest}, with at most
+	 * 4,096 characters
 	 * @return the options
 	 */
 	public static RequestOptions named(String name) {
-		Assert.hasText(name, "'name' must not be empty");
+		NameLimit.check("name", name);
 		return new RequestOptions(name, null, false, false);
 	}
 

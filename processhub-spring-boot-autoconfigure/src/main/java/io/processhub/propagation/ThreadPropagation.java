@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 import org.springframework.util.ClassUtils;
 
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 
 /**
  * Propagates the thread-local values that the application has configured by name. If a
@@ -29,7 +29,7 @@ import io.processhub.logging.ErrorText;
  */
 public final class ThreadPropagation implements Propagation {
 
-	private static final Log logger = LogFactory.getLog(ThreadPropagation.class);
+	private static final Log logger = EscapingLog.of(ThreadPropagation.class);
 
 	private static final boolean ACCESSORS = ClassUtils.isPresent("io.micrometer.context.ContextRegistry",
 			ThreadPropagation.class.getClassLoader());
@@ -156,7 +156,7 @@ public final class ThreadPropagation implements Propagation {
 		String hubBefore = MDC.get(HUB);
 		String idBefore = MDC.get(PROCESS_ID);
 		MDC.put(HUB, hub);
-		MDC.put(PROCESS_ID, processId);
+		MDC.put(PROCESS_ID, EscapingLog.escape(processId));
 		return () -> {
 			MdcValue.set(HUB, hubBefore);
 			MdcValue.set(PROCESS_ID, idBefore);

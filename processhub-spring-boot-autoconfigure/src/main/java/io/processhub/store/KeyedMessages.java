@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.WeakHashMap;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 
 /**
@@ -24,7 +24,7 @@ import io.processhub.logging.RateLimitedLog;
  */
 public final class KeyedMessages {
 
-	private static final Log logger = LogFactory.getLog(KeyedMessages.class);
+	private static final Log logger = EscapingLog.of(KeyedMessages.class);
 
 	private final Map<NewMessage, Replacement> replacements = Collections.synchronizedMap(new WeakHashMap<>());
 

@@ -104,9 +104,8 @@ final class InstanceDisposal {
 		this.cell.context.startQueue.abandoned(this.cell);
 		this.cell.context.waits.end(this.cell);
 		SafeLog.error(SupervisorContext.logger, this.cell.context.describe(this.cell.id,
-				"its instance did not end when it was interrupted, and was abandoned; it may still run and hold resources"
-						+ StopBatch.describe(this.cell.id, stuck)),
-				null);
+				"its instance did not end when it was interrupted, and was abandoned; it may still run and hold resources"),
+				StopBatch.stackOf(this.cell.id, stuck));
 		this.cell.context.execute(() -> successor.resume(() -> {
 			this.next.run();
 			successor.work();

@@ -8,8 +8,10 @@ package io.processhub.supervisor;
 import java.time.Duration;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.Assert;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.process.HubRunnable;
 import io.processhub.propagation.Propagation;
 import io.processhub.work.GroupedTask;
@@ -38,7 +40,7 @@ final class InstanceLoop implements Runnable {
 		Cell cell = this.instance.cell();
 		Thread created = cell.context.userThreads.newThread(GroupedTask.of(cell.type().name(), this));
 		Assert.state(created != null, "The thread factory for loops returned null");
-		created.setName("processhub-%s-%s".formatted(this.instance.hub(), cell.id));
+		created.setName("processhub-%s-%s".formatted(this.instance.hub(), EscapingLog.escape(cell.id)));
 		synchronized (cell) {
 			if (this.instance.isClosed()) {
 				return;
@@ -101,9 +103,10 @@ final class InstanceLoop implements Runnable {
 				stuck = this.thread;
 			}
 			if (stuck != null) {
-				SupervisorContext.logger.error(cell.context.describe(cell.id,
-						"its loop did not return when it was interrupted, and was abandoned; it may still run"
-								+ StopBatch.describe(cell.id, stuck)));
+				SupervisorContext.logger.error(
+						cell.context.describe(cell.id,
+								"its loop did not return when it was interrupted, and was abandoned; it may still run"),
+						StopBatch.stackOf(cell.id, stuck));
 				ended(null, true);
 			}
 		});

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.memory.NameLimit;
 import io.processhub.process.ProcessStart;
 import io.processhub.process.When;
 import io.processhub.state.DeclaredReminders;
@@ -77,6 +78,7 @@ final class ReminderScheduler implements Runnable {
 				"a background process (HubRunnable) cannot have reminders; set them in another process, or wait in its loop"));
 		Assert.state(cell.stateWriter().isAvailable(),
 				() -> context.describe(cell.id, "only processes with one instance have reminders"));
+		checkName(cell, name);
 		// Fail now if the message has no handler. When the reminder fires, the error
 		// could no longer be reported to the caller
 		cell.type().handlers().find(cell.id, message);
@@ -84,6 +86,18 @@ final class ReminderScheduler implements Runnable {
 				cell.type().serializer(context.codec).encodeReminderMessage(message));
 		cell.type().readMessage(reminder, context.codec);
 		replace(instance, name, reminder.withContext(context.propagation.captureTexts()));
+	}
+
+	/**
+	 * Check the name of a new reminder. A stored reminder may have a longer name, and
+	 * must remain replaceable.
+	 */
+	private static void checkName(Cell cell, String name) {
+		synchronized (cell) {
+			if (cell.reminders().get(name) == null) {
+				NameLimit.check("name", name);
+			}
+		}
 	}
 
 	static boolean cancel(Instance instance, String name) {

@@ -16,6 +16,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
+import io.processhub.logging.EscapingLog;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
@@ -229,30 +230,34 @@ final class StopBatch {
 
 	private void abandon(List<Cell> cells) {
 		List<Cell> abandoned = new ArrayList<>();
-		StringBuilder stacks = new StringBuilder();
+		List<Throwable> stacks = new ArrayList<>();
 		for (Cell cell : cells) {
 			List<Thread> threads = new ArrayList<>(2);
 			if (CellStop.abandon(cell, this, threads)) {
 				abandoned.add(cell);
 				if (abandoned.size() <= SHOWN_STACKS) {
-					threads.forEach((thread) -> stacks.append(describe(cell.id, thread)));
+					threads.forEach((thread) -> stacks.add(stackOf(cell.id, thread)));
 				}
 			}
 		}
 		if (!abandoned.isEmpty()) {
+			Throwable first = stacks.isEmpty() ? null : stacks.getFirst();
+			stacks.stream().skip(1).forEach((stack) -> stacks.getFirst().addSuppressed(stack));
 			SupervisorContext.logger
 				.error(("Hub '%s': %d processes did not stop within their shutdown timeout, nor when "
-						+ "interrupted, and were abandoned; they may still run and hold resources: %s%s")
-					.formatted(this.context.hub, abandoned.size(), ids(abandoned), stacks));
+						+ "interrupted, and were abandoned; they may still run and hold resources: %s")
+					.formatted(this.context.hub, abandoned.size(), ids(abandoned)), first);
 		}
 	}
 
-	static String describe(String id, Thread thread) {
-		StringBuilder text = new StringBuilder("\nProcess '%s' in thread %s:".formatted(id, thread.getName()));
-		for (StackTraceElement element : thread.getStackTrace()) {
-			text.append("\n\tat ").append(element);
-		}
-		return text.toString();
+	/**
+	 * Return the current stack of a thread, in the form in which a log prints it.
+	 */
+	static Throwable stackOf(String id, Thread thread) {
+		Throwable stack = new Throwable(
+				EscapingLog.escape("Process '%s' in thread %s".formatted(id, thread.getName())));
+		stack.setStackTrace(thread.getStackTrace());
+		return stack;
 	}
 
 	/**

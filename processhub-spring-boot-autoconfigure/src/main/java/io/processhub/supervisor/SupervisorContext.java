@@ -17,13 +17,13 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.HubNode;
 import io.processhub.ProcessReference;
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.diagnostics.MessageStatistics;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.logging.SafeLog;
 import io.processhub.memory.MemoryBudget;
@@ -43,7 +43,7 @@ import io.processhub.work.UserThreads;
  */
 final class SupervisorContext {
 
-	static final Log logger = LogFactory.getLog(ProcessSupervisor.class);
+	static final Log logger = EscapingLog.of(ProcessSupervisor.class);
 
 	private static final Duration REJECTED_RETRY = Duration.ofMillis(10);
 

@@ -15,8 +15,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.IntSupplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+
+import io.processhub.logging.EscapingLog;
 
 /**
  * The share of a connection pool that the transactional tasks of all hubs may use
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaskConnections {
 
-	private static final Log logger = LogFactory.getLog(TaskConnections.class);
+	private static final Log logger = EscapingLog.of(TaskConnections.class);
 
 	/**
 	 * The smallest pool that serves two task methods and the application at once.

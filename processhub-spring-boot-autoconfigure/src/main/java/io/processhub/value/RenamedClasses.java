@@ -24,7 +24,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -35,6 +34,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
 import io.processhub.annotation.FormerNames;
+import io.processhub.logging.EscapingLog;
 
 /**
  * Finds a class by one of its {@link FormerNames}. Most classes can be reached from a
@@ -43,7 +43,7 @@ import io.processhub.annotation.FormerNames;
  */
 public final class RenamedClasses {
 
-	private static final Log logger = LogFactory.getLog(RenamedClasses.class);
+	private static final Log logger = EscapingLog.of(RenamedClasses.class);
 
 	private static final Pattern ROOT_PACKAGE = Pattern.compile("\\w+\\.(\\w+\\.)?");
 

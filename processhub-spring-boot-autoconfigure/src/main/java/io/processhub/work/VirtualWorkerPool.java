@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -33,7 +33,7 @@ import io.processhub.time.HubScheduler;
  */
 public final class VirtualWorkerPool implements Executor {
 
-	private static final Log logger = LogFactory.getLog(VirtualWorkerPool.class);
+	private static final Log logger = EscapingLog.of(VirtualWorkerPool.class);
 
 	/**
 	 * The carriers are starved if a virtual thread does not begin between two checks.

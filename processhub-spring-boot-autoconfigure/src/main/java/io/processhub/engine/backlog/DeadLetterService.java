@@ -18,7 +18,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.util.Assert;
 
@@ -33,6 +32,7 @@ import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.MessageStore;
 
 /**
@@ -55,7 +55,7 @@ public final class DeadLetterService implements DeadLetters {
 
 	private static final String NO_HEARTBEAT = "The node of the operation has stopped or lost the database" + REMEDY;
 
-	private static final Log logger = LogFactory.getLog(DeadLetterService.class);
+	private static final Log logger = EscapingLog.of(DeadLetterService.class);
 
 	private final HubContext context;
 

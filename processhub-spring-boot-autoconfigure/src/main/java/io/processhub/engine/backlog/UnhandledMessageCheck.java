@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageInfo;
@@ -22,6 +21,7 @@ import io.processhub.engine.messages.ReceivedMessage;
 import io.processhub.engine.messages.WorkflowMessages;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
@@ -33,7 +33,7 @@ import io.processhub.supervisor.definition.TaskType;
  */
 public final class UnhandledMessageCheck {
 
-	private static final Log logger = LogFactory.getLog(UnhandledMessageCheck.class);
+	private static final Log logger = EscapingLog.of(UnhandledMessageCheck.class);
 
 	private static final int SAMPLE = 1000;
 

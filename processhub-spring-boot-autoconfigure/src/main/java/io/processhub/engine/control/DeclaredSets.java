@@ -20,7 +20,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.EnsureResult;
@@ -46,6 +45,7 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.time.Backoff;
 import io.processhub.wire.WireReader;
@@ -58,7 +58,7 @@ import io.processhub.wire.WireReader;
  */
 public final class DeclaredSets {
 
-	private static final Log logger = LogFactory.getLog(DeclaredSets.class);
+	private static final Log logger = EscapingLog.of(DeclaredSets.class);
 
 	/**
 	 * The delay before retrying the restart of a process that is moving.

@@ -21,7 +21,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.StopReason;
 import io.processhub.directory.ProcessRecord;
@@ -41,6 +40,7 @@ import io.processhub.engine.support.PeriodicTask;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.engine.writer.FailoverStateWriter;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.SleepRequest;
@@ -58,7 +58,7 @@ import io.processhub.time.Backoff;
  */
 public final class IdlePassivator {
 
-	private static final Log logger = LogFactory.getLog(IdlePassivator.class);
+	private static final Log logger = EscapingLog.of(IdlePassivator.class);
 
 	private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 

@@ -17,11 +17,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.EntryRefusedException;
@@ -38,7 +38,7 @@ import io.processhub.time.Backoff;
  */
 final class BatchSplitter {
 
-	private static final Log logger = LogFactory.getLog(BatchSplitter.class);
+	private static final Log logger = EscapingLog.of(BatchSplitter.class);
 
 	private static final Backoff BACKOFF = Backoff.exponential(Duration.ofMillis(10), Duration.ofSeconds(1));
 

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
@@ -26,6 +25,7 @@ import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.PeriodicTask;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoredState;
 import io.processhub.supervisor.definition.ProcessType;
@@ -45,7 +45,7 @@ import io.processhub.wire.WireReader;
  */
 public final class StoreReachability {
 
-	private static final Log logger = LogFactory.getLog(StoreReachability.class);
+	private static final Log logger = EscapingLog.of(StoreReachability.class);
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 

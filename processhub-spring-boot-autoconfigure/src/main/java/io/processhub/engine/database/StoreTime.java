@@ -14,12 +14,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.PeriodicTask;
+import io.processhub.logging.EscapingLog;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
 
@@ -31,7 +31,7 @@ import io.processhub.time.HubScheduler.Cancellable;
  */
 public final class StoreTime implements HubScheduler {
 
-	private static final Log logger = LogFactory.getLog(StoreTime.class);
+	private static final Log logger = EscapingLog.of(StoreTime.class);
 
 	private static final long TOLERANCE_MILLIS = 250;
 

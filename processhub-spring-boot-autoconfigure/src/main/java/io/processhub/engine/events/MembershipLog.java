@@ -15,13 +15,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.HubNode;
 import io.processhub.engine.events.TakeoverSteps.Step;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.hook.StartCause;
+import io.processhub.logging.EscapingLog;
 
 /**
  * Logs which nodes have joined or left, and how many processes have migrated as a result.
@@ -30,7 +30,7 @@ import io.processhub.hook.StartCause;
  */
 public final class MembershipLog {
 
-	private static final Log logger = LogFactory.getLog(MembershipLog.class);
+	private static final Log logger = EscapingLog.of(MembershipLog.class);
 
 	/**
 	 * How long the hub must be free of further changes before the summary line is logged.

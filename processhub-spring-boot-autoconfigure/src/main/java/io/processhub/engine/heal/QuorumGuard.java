@@ -6,13 +6,13 @@
 package io.processhub.engine.heal;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.EscapingLog;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
@@ -20,7 +20,7 @@ import io.processhub.supervisor.ProcessSupervisor;
  */
 public final class QuorumGuard {
 
-	private static final Log logger = LogFactory.getLog(QuorumGuard.class);
+	private static final Log logger = EscapingLog.of(QuorumGuard.class);
 
 	private final HubContext context;
 

@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.HubNode;
 import io.processhub.ProcessUnavailableException;
@@ -32,6 +31,7 @@ import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.persistence.Assignment;
@@ -45,7 +45,7 @@ import io.processhub.time.Backoff;
  */
 public final class Recovery {
 
-	private static final Log logger = LogFactory.getLog(Recovery.class);
+	private static final Log logger = EscapingLog.of(Recovery.class);
 
 	/**
 	 * The delays at which the registry is compared with the directory again after a

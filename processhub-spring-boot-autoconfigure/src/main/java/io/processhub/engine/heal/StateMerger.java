@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.CallTimeoutException;
 import io.processhub.HubNotRunningException;
@@ -34,6 +33,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.ProcessSupervisor;
@@ -48,7 +48,7 @@ import io.processhub.time.Backoff;
  */
 public final class StateMerger {
 
-	private static final Log logger = LogFactory.getLog(StateMerger.class);
+	private static final Log logger = EscapingLog.of(StateMerger.class);
 
 	/**
 	 * How long to keep trying to deliver the state to the surviving instance. That

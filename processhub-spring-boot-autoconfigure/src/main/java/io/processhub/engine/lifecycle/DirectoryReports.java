@@ -15,7 +15,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessState;
@@ -27,6 +26,7 @@ import io.processhub.engine.rows.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 
@@ -37,7 +37,7 @@ import io.processhub.registry.RegistryChange;
  */
 public final class DirectoryReports {
 
-	private static final Log logger = LogFactory.getLog(DirectoryReports.class);
+	private static final Log logger = EscapingLog.of(DirectoryReports.class);
 
 	private static final Duration BATCH_DELAY = Duration.ofMillis(50);
 

@@ -16,7 +16,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.StopReason;
 import io.processhub.directory.ProcessRecord;
@@ -25,6 +24,7 @@ import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.ProcessSupervisor;
@@ -35,7 +35,7 @@ import io.processhub.supervisor.ProcessSupervisor;
  */
 public final class InstanceRemoval {
 
-	private static final Log logger = LogFactory.getLog(InstanceRemoval.class);
+	private static final Log logger = EscapingLog.of(InstanceRemoval.class);
 
 	private final HubContext context;
 

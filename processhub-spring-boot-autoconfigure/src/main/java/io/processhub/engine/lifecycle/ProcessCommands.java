@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.HubNode;
 import io.processhub.ProcessError;
@@ -54,6 +53,7 @@ import io.processhub.engine.rows.StoredProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.ObservationOutcome;
@@ -68,7 +68,7 @@ import io.processhub.supervisor.definition.ProcessType;
  */
 public final class ProcessCommands {
 
-	private static final Log logger = LogFactory.getLog(ProcessCommands.class);
+	private static final Log logger = EscapingLog.of(ProcessCommands.class);
 
 	/**
 	 * How long a caller waits for the directory requests that follow a start: the removal

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
@@ -27,6 +26,7 @@ import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 
@@ -36,7 +36,7 @@ import io.processhub.registry.RegistryChange;
  */
 public final class ProcessRedirector {
 
-	private static final Log logger = LogFactory.getLog(ProcessRedirector.class);
+	private static final Log logger = EscapingLog.of(ProcessRedirector.class);
 
 	private final HubContext context;
 

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.HubNode;
 import io.processhub.ProcessState;
@@ -33,6 +32,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.ProcessSupervisor;
@@ -43,7 +43,7 @@ import io.processhub.supervisor.ProcessSupervisor;
  */
 public final class Replicator {
 
-	private static final Log logger = LogFactory.getLog(Replicator.class);
+	private static final Log logger = EscapingLog.of(Replicator.class);
 
 	private static final int BATCH = 512;
 

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
@@ -23,6 +22,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.PayloadSerializer;
 import io.processhub.engine.support.HubContext;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.definition.ProcessType;
 
@@ -33,7 +33,7 @@ import io.processhub.supervisor.definition.ProcessType;
  */
 public final class StaticProcessCheck {
 
-	private static final Log logger = LogFactory.getLog(StaticProcessCheck.class);
+	private static final Log logger = EscapingLog.of(StaticProcessCheck.class);
 
 	private final HubContext context;
 

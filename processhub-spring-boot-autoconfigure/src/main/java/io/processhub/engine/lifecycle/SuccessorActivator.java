@@ -10,13 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.records.Synchronizer;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.RegistryChange;
 
 /**
@@ -30,7 +30,7 @@ import io.processhub.registry.RegistryChange;
  */
 public final class SuccessorActivator {
 
-	private static final Log logger = LogFactory.getLog(SuccessorActivator.class);
+	private static final Log logger = EscapingLog.of(SuccessorActivator.class);
 
 	private final HubContext context;
 

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessError.Reason;
@@ -26,6 +25,7 @@ import io.processhub.engine.lifecycle.StartOutcome.Started;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
+import io.processhub.logging.EscapingLog;
 import io.processhub.time.Backoff;
 
 /**
@@ -38,7 +38,7 @@ import io.processhub.time.Backoff;
  */
 final class SupersededStarts {
 
-	private static final Log logger = LogFactory.getLog(SupersededStarts.class);
+	private static final Log logger = EscapingLog.of(SupersededStarts.class);
 
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(200));
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.JournalEntry.Kind;
@@ -18,6 +17,7 @@ import io.processhub.JournalEntry.Outcome;
 import io.processhub.engine.routing.JournaledTypes;
 import io.processhub.engine.support.HubContext;
 import io.processhub.journal.Journal;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.state.JournalSettings;
 import io.processhub.store.JournalStore;
@@ -29,7 +29,7 @@ import io.processhub.store.StoreCodec;
  */
 public final class Journals {
 
-	private static final Log logger = LogFactory.getLog(Journals.class);
+	private static final Log logger = EscapingLog.of(Journals.class);
 
 	private final HubContext context;
 

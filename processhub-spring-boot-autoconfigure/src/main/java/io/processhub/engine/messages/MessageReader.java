@@ -21,7 +21,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.ProcessRecord;
@@ -29,6 +28,7 @@ import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
+import io.processhub.logging.EscapingLog;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.registry.Registry;
 import io.processhub.store.MessageStore.Slice;
@@ -49,7 +49,7 @@ import io.processhub.time.Backoff;
  */
 public final class MessageReader {
 
-	private static final Log logger = LogFactory.getLog(MessageReader.class);
+	private static final Log logger = EscapingLog.of(MessageReader.class);
 
 	private static final Duration STALL = Duration.ofSeconds(30);
 

@@ -23,7 +23,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.MailboxFullException;
@@ -32,6 +31,7 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.EntryRefusedException;
@@ -54,7 +54,7 @@ import io.processhub.time.Backoff;
  */
 public final class MessageWriter {
 
-	private static final Log logger = LogFactory.getLog(MessageWriter.class);
+	private static final Log logger = EscapingLog.of(MessageWriter.class);
 
 	private static final int MAX_BATCH = 512;
 

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.JournalEntry.Kind;
 import io.processhub.engine.database.RequestKind;
@@ -20,6 +19,7 @@ import io.processhub.engine.lifecycle.StopPreparation;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.NewMessage;
 
 /**
@@ -29,7 +29,7 @@ import io.processhub.store.NewMessage;
  */
 public final class StopRecorder implements StopPreparation {
 
-	private static final Log logger = LogFactory.getLog(StopRecorder.class);
+	private static final Log logger = EscapingLog.of(StopRecorder.class);
 
 	private static final int BATCH = 100;
 

@@ -11,10 +11,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.engine.move.MoveBatches.MoveBatch;
 import io.processhub.engine.support.HubContext;
+import io.processhub.logging.EscapingLog;
 import io.processhub.strategy.MigrationStrategy;
 import io.processhub.time.HubScheduler.Cancellable;
 
@@ -28,7 +28,7 @@ import io.processhub.time.HubScheduler.Cancellable;
  */
 final class WatchedMove implements MigrationStrategy.Move {
 
-	private static final Log logger = LogFactory.getLog(WatchedMove.class);
+	private static final Log logger = EscapingLog.of(WatchedMove.class);
 
 	private final HubContext context;
 

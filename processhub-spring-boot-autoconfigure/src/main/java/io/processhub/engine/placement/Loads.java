@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
@@ -27,6 +26,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.LoadAwareStrategy;
@@ -47,7 +47,7 @@ public final class Loads {
 	 * The documentation of {@code LoadBalanced} gives users this logger name, so the name
 	 * must not follow the package of the class.
 	 */
-	private static final Log logger = LogFactory.getLog("io.processhub.engine.Loads");
+	private static final Log logger = EscapingLog.of("io.processhub.engine.Loads");
 
 	/**
 	 * The delay between a view change and this node's report to the possibly new leader.

@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -29,6 +28,7 @@ import org.springframework.util.ReflectionUtils;
 
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.supervisor.handler.DeclaredCollections;
 import io.processhub.value.FieldNames;
 import io.processhub.value.ValueRefusedException;
@@ -43,7 +43,7 @@ import io.processhub.value.ValueRefusedException;
  */
 record ExceptionFields(Map<String, byte[]> serialized, Set<Object> values) {
 
-	private static final Log logger = LogFactory.getLog(ExceptionFields.class);
+	private static final Log logger = EscapingLog.of(ExceptionFields.class);
 
 	private static final ClassValue<Set<String>> WARNED = new ClassValue<>() {
 

@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.Broadcast;
@@ -21,6 +20,7 @@ import io.processhub.cluster.Lane;
 import io.processhub.cluster.Membership;
 import io.processhub.cluster.Messaging;
 import io.processhub.engine.support.HubContext;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.time.HubScheduler;
 import io.processhub.time.HubScheduler.Cancellable;
@@ -34,7 +34,7 @@ import io.processhub.wire.WireWriter;
  */
 public final class Requests {
 
-	private static final Log logger = LogFactory.getLog(Requests.class);
+	private static final Log logger = EscapingLog.of(Requests.class);
 
 	private final String hub;
 

@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessState;
@@ -34,6 +33,7 @@ import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.ReconcileTrigger;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.ProcessSupervisor;
@@ -45,7 +45,7 @@ import io.processhub.supervisor.persistence.Assignment;
  */
 public final class InstanceReview {
 
-	private static final Log logger = LogFactory.getLog(InstanceReview.class);
+	private static final Log logger = EscapingLog.of(InstanceReview.class);
 
 	private static final Duration BUSY_CHECK_INTERVAL = Duration.ofMillis(500);
 

@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.directory.Labels;
 import io.processhub.directory.ProcessRecord;
 import io.processhub.engine.view.Cluster;
+import io.processhub.logging.EscapingLog;
 
 /**
  * Logs a warning when processes are waiting for a node with certain labels. Each set of
@@ -23,7 +23,7 @@ import io.processhub.engine.view.Cluster;
  */
 final class MissingLabelsWarning {
 
-	private static final Log logger = LogFactory.getLog(MissingLabelsWarning.class);
+	private static final Log logger = EscapingLog.of(MissingLabelsWarning.class);
 
 	private final String hub;
 

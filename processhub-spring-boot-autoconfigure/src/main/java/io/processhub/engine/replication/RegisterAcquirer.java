@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
@@ -25,6 +24,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.ListedMembers;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 
 /**
@@ -35,7 +35,7 @@ import io.processhub.logging.RateLimitedLog;
  */
 final class RegisterAcquirer {
 
-	private static final Log logger = LogFactory.getLog(RegisterAcquirer.class);
+	private static final Log logger = EscapingLog.of(RegisterAcquirer.class);
 
 	private static final int MAX_INCARNATIONS = 4;
 

@@ -14,7 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessUnavailableException;
@@ -25,6 +24,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Nodes;
 import io.processhub.engine.writer.Fence;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
 import io.processhub.supervisor.definition.Activation;
@@ -37,7 +37,7 @@ import io.processhub.supervisor.persistence.Assignment;
  */
 final class StateLeases {
 
-	private static final Log logger = LogFactory.getLog(StateLeases.class);
+	private static final Log logger = EscapingLog.of(StateLeases.class);
 
 	private static final long ANY_EPOCH = 0;
 

@@ -12,7 +12,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageSerializationException;
@@ -28,6 +27,7 @@ import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.PayloadSerializer;
 import io.processhub.engine.protocol.SentException;
 import io.processhub.engine.support.HubContext;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.time.Durations;
 import io.processhub.wire.WireWriter;
@@ -38,7 +38,7 @@ import io.processhub.wire.WireWriter;
  */
 public final class RemoteMessageSender {
 
-	private static final Log logger = LogFactory.getLog(RemoteMessageSender.class);
+	private static final Log logger = EscapingLog.of(RemoteMessageSender.class);
 
 	private final HubContext context;
 

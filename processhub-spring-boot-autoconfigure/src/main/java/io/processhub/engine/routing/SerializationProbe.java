@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessHubException;
@@ -19,6 +18,7 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.PayloadSerializer;
 import io.processhub.engine.protocol.SentException;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.supervisor.Sampler;
 import io.processhub.supervisor.handler.MessageNames;
 import io.processhub.supervisor.handler.MethodInvocation;
@@ -32,7 +32,7 @@ import io.processhub.value.ValueRefusedException;
  */
 final class SerializationProbe {
 
-	private static final Log logger = LogFactory.getLog(SerializationProbe.class);
+	private static final Log logger = EscapingLog.of(SerializationProbe.class);
 
 	private final PayloadSerializer payloads;
 

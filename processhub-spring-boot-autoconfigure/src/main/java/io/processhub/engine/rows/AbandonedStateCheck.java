@@ -12,12 +12,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StoreCodec;
@@ -32,7 +32,7 @@ import io.processhub.supervisor.definition.TaskType;
  */
 public final class AbandonedStateCheck {
 
-	private static final Log logger = LogFactory.getLog(AbandonedStateCheck.class);
+	private static final Log logger = EscapingLog.of(AbandonedStateCheck.class);
 
 	private static final int PAGE_SIZE = 50;
 

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.util.Assert;
 
@@ -25,6 +24,7 @@ import io.processhub.directory.Slots;
 import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
@@ -45,7 +45,7 @@ import io.processhub.supervisor.definition.ProcessType;
  */
 final class OutdatedRowScan {
 
-	private static final Log logger = LogFactory.getLog(OutdatedRows.class);
+	private static final Log logger = EscapingLog.of(OutdatedRows.class);
 
 	private static final int PAGE_SIZE = 100;
 

@@ -19,7 +19,6 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessError;
@@ -28,6 +27,7 @@ import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.state.Projection;
 import io.processhub.store.JournalStore;
@@ -44,7 +44,7 @@ import io.processhub.supervisor.definition.ProcessType;
  */
 public final class ProjectedRows {
 
-	private static final Log logger = LogFactory.getLog(ProjectedRows.class);
+	private static final Log logger = EscapingLog.of(ProjectedRows.class);
 
 	private final StoredSpecSerializer specs;
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.diagnostics.ClusterWarning;
@@ -20,6 +19,7 @@ import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.view.Cluster;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 
 /**
@@ -35,7 +35,7 @@ import io.processhub.registry.Registry;
  */
 public final class SeparateClusterDetector implements WarningSource {
 
-	private static final Log logger = LogFactory.getLog(SeparateClusterDetector.class);
+	private static final Log logger = EscapingLog.of(SeparateClusterDetector.class);
 
 	/**
 	 * How long lost rows are ignored after the nodes have changed. The period covers the

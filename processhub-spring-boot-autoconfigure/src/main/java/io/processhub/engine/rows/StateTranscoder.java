@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.directory.StoredSpec;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.state.EncodedState;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.Reminder;
@@ -37,7 +37,7 @@ import io.processhub.supervisor.definition.ProcessType;
  */
 public record StateTranscoder(PayloadCodec codec) {
 
-	private static final Log logger = LogFactory.getLog(StateTranscoder.class);
+	private static final Log logger = EscapingLog.of(StateTranscoder.class);
 
 	/**
 	 * Convert the snapshot of a stored process to a form that every node can read. The

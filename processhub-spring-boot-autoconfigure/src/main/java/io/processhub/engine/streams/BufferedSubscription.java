@@ -13,9 +13,9 @@ import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.SafeLog;
 
 /**
@@ -25,7 +25,7 @@ import io.processhub.logging.SafeLog;
  */
 final class BufferedSubscription implements Flow.Subscription {
 
-	private static final Log logger = LogFactory.getLog(BufferedSubscription.class);
+	private static final Log logger = EscapingLog.of(BufferedSubscription.class);
 
 	/**
 	 * The maximum number of items that one task delivers before it yields its thread.

@@ -15,12 +15,12 @@ import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.atomic.AtomicReference;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessHubException;
 import io.processhub.annotation.OnOverflow;
 import io.processhub.annotation.Overflow;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.SafeLog;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.supervisor.InstanceStreams;
@@ -34,7 +34,7 @@ import io.processhub.supervisor.StreamSource;
  */
 final class Outlet implements Flow.Subscriber<Object>, InstanceStreams.Stream {
 
-	private static final Log logger = LogFactory.getLog(Outlet.class);
+	private static final Log logger = EscapingLog.of(Outlet.class);
 
 	/**
 	 * The number of bytes above which items are split across several messages.

@@ -13,9 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.engine.protocol.Frame;
+import io.processhub.logging.EscapingLog;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.observation.HubMonitor;
 import io.processhub.supervisor.StreamCall;
@@ -27,7 +27,7 @@ import io.processhub.supervisor.handler.Publishers;
  */
 public final class Outlets {
 
-	private static final Log logger = LogFactory.getLog(Outlets.class);
+	private static final Log logger = EscapingLog.of(Outlets.class);
 
 	/**
 	 * How long a subscriber may go without a heartbeat before it is considered lost.

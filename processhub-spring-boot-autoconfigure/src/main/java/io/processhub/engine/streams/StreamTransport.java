@@ -11,7 +11,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.ProcessHubException;
 import io.processhub.cluster.Lane;
@@ -21,6 +20,7 @@ import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.PayloadSerializer;
 import io.processhub.engine.support.HubContext;
+import io.processhub.logging.EscapingLog;
 import io.processhub.wire.WireWriter;
 
 /**
@@ -42,7 +42,7 @@ public record StreamTransport(HubContext context, PayloadSerializer payloads, Me
 	 */
 	static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
-	private static final Log logger = LogFactory.getLog(StreamTransport.class);
+	private static final Log logger = EscapingLog.of(StreamTransport.class);
 
 	String hub() {
 		return this.context.hubId();

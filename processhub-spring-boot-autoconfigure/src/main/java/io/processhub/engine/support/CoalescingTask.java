@@ -11,7 +11,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
+
+import io.processhub.logging.EscapingLog;
 
 /**
  * Runs an asynchronous task on request, one run at a time. All requests that arrive
@@ -19,7 +20,7 @@ import org.apache.commons.logging.LogFactory;
  */
 public final class CoalescingTask {
 
-	private static final Log logger = LogFactory.getLog(CoalescingTask.class);
+	private static final Log logger = EscapingLog.of(CoalescingTask.class);
 
 	private final Executor executor;
 

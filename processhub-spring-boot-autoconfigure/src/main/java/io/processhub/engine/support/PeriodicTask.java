@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 
 /**
@@ -20,7 +20,7 @@ import io.processhub.logging.RateLimitedLog;
  */
 public final class PeriodicTask {
 
-	private static final Log logger = LogFactory.getLog(PeriodicTask.class);
+	private static final Log logger = EscapingLog.of(PeriodicTask.class);
 
 	private final HubContext context;
 

@@ -13,9 +13,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.ProcessUnavailableException;
+import io.processhub.logging.EscapingLog;
 import io.processhub.time.HubScheduler.Cancellable;
 
 /**
@@ -23,7 +23,7 @@ import io.processhub.time.HubScheduler.Cancellable;
  */
 public final class TimeLimit {
 
-	private static final Log logger = LogFactory.getLog(TimeLimit.class);
+	private static final Log logger = EscapingLog.of(TimeLimit.class);
 
 	private static final Duration SHORTEST = Duration.ofNanos(1);
 

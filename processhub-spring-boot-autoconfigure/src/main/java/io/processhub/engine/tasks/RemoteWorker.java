@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.Backoff;
@@ -31,7 +31,7 @@ import io.processhub.time.Backoff;
  */
 final class RemoteWorker {
 
-	private static final Log logger = LogFactory.getLog(RemoteWorker.class);
+	private static final Log logger = EscapingLog.of(RemoteWorker.class);
 
 	private static final Backoff REPLY_TIMEOUT = Backoff.exponential(Duration.ofSeconds(1), Duration.ofSeconds(8));
 

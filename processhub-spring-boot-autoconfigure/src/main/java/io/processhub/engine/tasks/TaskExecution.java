@@ -13,7 +13,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -22,6 +21,7 @@ import io.processhub.diagnostics.Histogram;
 import io.processhub.diagnostics.MethodStatistics;
 import io.processhub.engine.messages.ReceivedMessage;
 import io.processhub.engine.protocol.FailureCode;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.SafeLog;
 import io.processhub.observation.HandlerContext;
 import io.processhub.observation.HubActivity;
@@ -43,7 +43,7 @@ import io.processhub.work.GroupedTask;
  */
 final class TaskExecution {
 
-	private static final Log logger = LogFactory.getLog(TaskExecution.class);
+	private static final Log logger = EscapingLog.of(TaskExecution.class);
 
 	/**
 	 * The delay before a task that has found no thread or connection returns to its

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.annotation.MergedAnnotations;
@@ -23,6 +22,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 import io.processhub.diagnostics.RunningAttempts;
 import io.processhub.engine.messages.ReceivedMessage;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.supervisor.TaskConnections;
 import io.processhub.supervisor.definition.TaskType;
@@ -87,7 +87,7 @@ final class TaskRunner {
 		this.environment = environment;
 		this.listener = onCapacity::run;
 		this.discoveringPool = isTransactional(type.method().method());
-		this.warnings = new RateLimitedLog(LogFactory.getLog(TaskRunner.class), environment.context()::now);
+		this.warnings = new RateLimitedLog(EscapingLog.of(TaskRunner.class), environment.context()::now);
 		environment.messages().deletions().addListener(this::onDeleted);
 	}
 

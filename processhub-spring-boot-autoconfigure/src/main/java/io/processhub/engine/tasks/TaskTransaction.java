@@ -10,12 +10,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
 import io.processhub.engine.messages.ReceivedMessage;
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.MessageTransaction;
 import io.processhub.supervisor.TaskConnections;
 import io.processhub.supervisor.TaskConnections.Permit;
@@ -30,7 +30,7 @@ import io.processhub.supervisor.TransactionOrigin;
  */
 final class TaskTransaction implements TransactionListener {
 
-	private static final Log logger = LogFactory.getLog(TaskTransaction.class);
+	private static final Log logger = EscapingLog.of(TaskTransaction.class);
 
 	private final TaskRunner runner;
 

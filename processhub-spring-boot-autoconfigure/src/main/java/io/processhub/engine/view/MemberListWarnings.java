@@ -8,17 +8,17 @@ package io.processhub.engine.view;
 import java.util.List;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.HubNode;
 import io.processhub.engine.support.HubContext;
+import io.processhub.logging.EscapingLog;
 
 /**
  * Describes the conditions of {@code store-quorum} that an operator should know about.
  */
 final class MemberListWarnings {
 
-	private static final Log logger = LogFactory.getLog(MemberListWarnings.class);
+	private static final Log logger = EscapingLog.of(MemberListWarnings.class);
 
 	private final String hub;
 

@@ -8,10 +8,10 @@ package io.processhub.engine.view;
 import java.util.List;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.cluster.ProtocolVersion;
 import io.processhub.engine.view.NodeRecord.Status;
+import io.processhub.logging.EscapingLog;
 
 /**
  * Logs how the protocol version and settings of other nodes differ from those of this
@@ -19,7 +19,7 @@ import io.processhub.engine.view.NodeRecord.Status;
  */
 final class NodeComparison {
 
-	private static final Log logger = LogFactory.getLog(NodeComparison.class);
+	private static final Log logger = EscapingLog.of(NodeComparison.class);
 
 	private NodeComparison() {
 	}

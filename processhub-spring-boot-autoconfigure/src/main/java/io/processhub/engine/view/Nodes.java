@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
@@ -32,6 +31,7 @@ import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.NodeRecord.Status;
+import io.processhub.logging.EscapingLog;
 import io.processhub.strategy.DistributionStrategy;
 import io.processhub.strategy.HubView;
 import io.processhub.strategy.PartitionToleranceStrategy;
@@ -61,7 +61,7 @@ public final class Nodes {
 
 	private static final int MAX_DEPARTED = 1000;
 
-	private static final Log logger = LogFactory.getLog(Nodes.class);
+	private static final Log logger = EscapingLog.of(Nodes.class);
 
 	private final String hub;
 

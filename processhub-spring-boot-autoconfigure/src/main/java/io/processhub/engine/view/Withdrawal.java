@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.cluster.Membership;
+import io.processhub.logging.EscapingLog;
 
 /**
  * Forces a failover when this node has lost its quorum but remains a member of the
@@ -29,7 +29,7 @@ import io.processhub.cluster.Membership;
  */
 final class Withdrawal {
 
-	private static final Log logger = LogFactory.getLog(Withdrawal.class);
+	private static final Log logger = EscapingLog.of(Withdrawal.class);
 
 	private final String hub;
 

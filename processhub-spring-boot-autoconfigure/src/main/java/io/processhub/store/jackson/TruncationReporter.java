@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.exc.InvalidFormatException;
 
 import org.springframework.core.NestedExceptionUtils;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.NamedValues;
 
 /**
@@ -26,7 +26,7 @@ import io.processhub.store.NamedValues;
  */
 final class TruncationReporter {
 
-	private static final Log logger = LogFactory.getLog(JacksonStoreCodec.class);
+	private static final Log logger = EscapingLog.of(JacksonStoreCodec.class);
 
 	private static final int MAX_REPORTED = 100;
 

@@ -10,11 +10,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
+
+import io.processhub.logging.EscapingLog;
 
 /**
  * Logs a warning if a stored object has a property that its class lacks, once for each
@@ -22,7 +23,7 @@ import tools.jackson.databind.deser.DeserializationProblemHandler;
  */
 final class UnknownPropertyReporter extends DeserializationProblemHandler {
 
-	private static final Log logger = LogFactory.getLog(JacksonStoreCodec.class);
+	private static final Log logger = EscapingLog.of(JacksonStoreCodec.class);
 
 	/**
 	 * The package of the hub's own documents, which later releases may extend.

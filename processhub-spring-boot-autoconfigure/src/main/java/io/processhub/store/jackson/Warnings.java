@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.NamedValues;
 import io.processhub.value.ValueRefusedException;
 
@@ -21,7 +21,7 @@ import io.processhub.value.ValueRefusedException;
  */
 final class Warnings {
 
-	private static final Log logger = LogFactory.getLog(JacksonStoreCodec.class);
+	private static final Log logger = EscapingLog.of(JacksonStoreCodec.class);
 
 	private static final int MAX_PATHS = 100;
 

@@ -19,7 +19,6 @@ import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
@@ -29,6 +28,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.NewMessage;
 
 /**
@@ -44,7 +44,7 @@ import io.processhub.store.NewMessage;
  */
 final class InnodbKeys implements TransactionSynchronization {
 
-	private static final Log logger = LogFactory.getLog(InnodbKeys.class);
+	private static final Log logger = EscapingLog.of(InnodbKeys.class);
 
 	private static final String IF_CANCELLED = " WHERE ID = ? AND DUE_AT + 0 = 0 AND PHASE + 0 = "
 			+ MessageRows.HANDLED;

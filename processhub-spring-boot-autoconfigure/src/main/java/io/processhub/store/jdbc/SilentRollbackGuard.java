@@ -9,13 +9,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+import io.processhub.logging.EscapingLog;
 
 /**
  * Makes the commit of a transaction fail if the database has already rolled it back. An
@@ -31,7 +32,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class SilentRollbackGuard implements TransactionSynchronization {
 
-	private static final Log logger = LogFactory.getLog(SilentRollbackGuard.class);
+	private static final Log logger = EscapingLog.of(SilentRollbackGuard.class);
 
 	private final ConnectionHolder holder;
 

@@ -10,10 +10,11 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
+
+import io.processhub.logging.EscapingLog;
 
 /**
  * Reports reactive types to which the hub cannot subscribe, because the application lacks
@@ -25,7 +26,7 @@ public final class ReactiveDependencies {
 
 	private static final String REACTOR = "io.projectreactor:reactor-core";
 
-	private static final Log logger = LogFactory.getLog(ReactiveDependencies.class);
+	private static final Log logger = EscapingLog.of(ReactiveDependencies.class);
 
 	private static final ClassValue<AtomicBoolean> CHECKED = new ClassValue<>() {
 

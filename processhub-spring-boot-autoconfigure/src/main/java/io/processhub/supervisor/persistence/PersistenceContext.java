@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessUnavailableException;
 import io.processhub.cluster.PayloadCodec;
+import io.processhub.logging.EscapingLog;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.propagation.Propagation;
 import io.processhub.time.HubScheduler;
@@ -43,7 +44,7 @@ public record PersistenceContext(String hub, PayloadCodec codec, HubScheduler sc
 	 * Prefix a message with the hub and the process that it is about.
 	 */
 	public String describe(String id, String message) {
-		return "Hub '%s', process '%s': %s".formatted(this.hub, id, message);
+		return "Hub '%s', process '%s': %s".formatted(this.hub, EscapingLog.escape(id), message);
 	}
 
 	/**

@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.state.EncodedState;
 import io.processhub.state.Projection;
 import io.processhub.state.Snapshot;
@@ -28,7 +28,7 @@ import io.processhub.store.EntryLockedException;
  */
 public final class ProjectedState {
 
-	private static final Log logger = LogFactory.getLog(ProjectedState.class);
+	private static final Log logger = EscapingLog.of(ProjectedState.class);
 
 	private static final long LOCK_RETRY_STEP_MILLIS = 100;
 
