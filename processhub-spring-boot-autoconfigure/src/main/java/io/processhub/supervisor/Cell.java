@@ -71,6 +71,10 @@ final class Cell extends StoppableCell {
 	 */
 	private boolean called;
 
+	private boolean handledAny;
+
+	private @Nullable Runnable onFirstMessage;
+
 	/**
 	 * Whether message handling is blocked, because another instance took over the process
 	 * while this JVM was paused. The block lasts until the process is stopped or
@@ -661,10 +665,32 @@ final class Cell extends StoppableCell {
 		if (!(message instanceof InstanceTimer)) {
 			recordActivity(nanos);
 		}
+		if (!this.handledAny) {
+			Runnable listener;
+			synchronized (this) {
+				this.handledAny = true;
+				listener = this.onFirstMessage;
+				this.onFirstMessage = null;
+			}
+			if (listener != null) {
+				listener.run();
+			}
+		}
 	}
 
-	synchronized void markWoken() {
-		this.woken = type().isStored();
+	void markWoken(Runnable onFirstMessage) {
+		synchronized (this) {
+			this.woken = true;
+			if (!this.handledAny) {
+				this.onFirstMessage = onFirstMessage;
+				return;
+			}
+		}
+		onFirstMessage.run();
+	}
+
+	synchronized boolean hasWaitingMessages() {
+		return !isEmpty();
 	}
 
 	/**

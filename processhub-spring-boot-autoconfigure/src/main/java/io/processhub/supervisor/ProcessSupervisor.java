@@ -136,6 +136,10 @@ public final class ProcessSupervisor {
 		return this.context.statistics;
 	}
 
+	public WokenProcesses woken() {
+		return new WokenProcesses(this.context.cells);
+	}
+
 	public ProcessMemory memory() {
 		return this.context.processMemory;
 	}
@@ -322,17 +326,6 @@ public final class ProcessSupervisor {
 	public @Nullable ProcessHold hold(String id, Runnable interruption, Runnable retry) {
 		Cell cell = this.context.cells.get(id);
 		return (cell != null) ? ProcessHold.acquire(cell, interruption, retry) : null;
-	}
-
-	/**
-	 * Record that a process has been started for a reminder or a durable message, so that
-	 * it is passivated soon unless it is also used in other ways.
-	 */
-	public void markWoken(String id) {
-		Cell cell = this.context.cells.get(id);
-		if (cell != null) {
-			cell.markWoken();
-		}
 	}
 
 	/**

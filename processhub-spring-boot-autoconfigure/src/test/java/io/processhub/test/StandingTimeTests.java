@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,15 @@ class StandingTimeTests {
 		assertThat(this.hub.contains("diary-1")).isFalse();
 		this.time.advance(Duration.ofSeconds(1));
 		assertThat(this.tester.process("diary-1", Diary.class).lines).containsExactly("reminded");
+	}
+
+	@Test
+	void remindersThatWakeManyProcessesAreWaitedFor() {
+		List<String> ids = IntStream.range(0, 100).mapToObj((i) -> "diary-many-" + i).toList();
+		ids.forEach((id) -> this.hub.call(id, Duration.ofSeconds(5)).join());
+		this.time.advance(Duration.ofSeconds(5));
+		assertThat(ids)
+			.allSatisfy((id) -> assertThat(this.tester.process(id, Diary.class).lines).containsExactly("reminded"));
 	}
 
 	@HubProcess(value = "diary", onDemand = "diary-*", idle = "1s", durable = Durability.STORE)

@@ -12,7 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
+import io.processhub.ProcessError;
 import io.processhub.StartOptions;
 import io.processhub.StartResult;
 import io.processhub.directory.StoredSpec;
@@ -28,6 +30,10 @@ import io.processhub.engine.view.Nodes;
 /**
  * Activates passivated processes whose reminders are due. The same poll removes the
  * processes that {@code ensure} has stopped, at the end of their retention.
+ * <p>
+ * The nodes of the processes set the pace: they let an activation wait for room, and
+ * refuse it after a few seconds. A refused process moves to the end of the due rows, so
+ * that the backlog of one type or node does not block the others.
  */
 public final class ReminderActivator {
 
@@ -89,14 +95,15 @@ public final class ReminderActivator {
 		}
 		Set<Passivation> skipped = Set.copyOf(this.activating);
 		return this.sleeping.due(BATCH + skipped.size()).thenCompose((found) -> {
-			List<Due> due = found.stream()
+			List<Due> due = found.items()
+				.stream()
 				.filter((each) -> !skipped.contains(Passivation.of(each)))
 				.limit(BATCH)
 				.toList();
 			// Wait for a full batch so that starts do not pile up, but not for long,
 			// because a start may hang
 			CompletionStage<Boolean> activated = activate(due).thenApply((done) -> true);
-			return (due.size() == BATCH && this.sleeping.hasOnDemandTypes())
+			return (found.more() && !due.isEmpty() && this.sleeping.hasOnDemandTypes())
 					? TimeLimit.withTimeout(this.context, activated, INTERVAL, () -> true)
 					: CompletableFuture.completedStage(false);
 		});
@@ -110,10 +117,19 @@ public final class ReminderActivator {
 		CompletionStage<StartResult> result = this.commands.activate(specs,
 				this.context.now() + StartOptions.defaults().timeout().toNanos());
 		due.forEach((each) -> this.activating.add(Passivation.of(each)));
-		return result
-			.thenCompose((started) -> this.sleeping
-				.postpone(due.stream().filter((each) -> !started.ids().contains(each.spec().id())).toList()))
+		return result.thenCompose((started) -> postponeRest(due, started))
 			.whenComplete((done, failure) -> due.forEach((each) -> this.activating.remove(Passivation.of(each))));
+	}
+
+	private CompletionStage<?> postponeRest(List<Due> due, StartResult result) {
+		Set<String> started = result.ids();
+		Set<String> withoutRoom = result.errors()
+			.stream()
+			.filter((error) -> error.reason() == ProcessError.Reason.OVERLOADED)
+			.map(ProcessError::id)
+			.collect(Collectors.toSet());
+		return this.sleeping.postpone(due.stream().filter((each) -> !started.contains(each.spec().id())).toList(),
+				withoutRoom);
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -93,6 +94,8 @@ public final class LocalStart {
 
 	private final ProcessAdmission admission;
 
+	private final WakeGates wakes;
+
 	/**
 	 * The start requests in progress, by request token. They are tracked because a retry
 	 * of a request can arrive while the original is still in progress.
@@ -119,6 +122,7 @@ public final class LocalStart {
 		this.stored = stored;
 		this.demand = demand;
 		this.admission = admission;
+		this.wakes = new WakeGates(context, supervisor, startErrors, demand);
 	}
 
 	/**
@@ -142,7 +146,7 @@ public final class LocalStart {
 		}
 		return this.events
 			.afterHooks(this.events.starting(StartCause.REQUESTED, ids(request.specs())),
-					() -> admit(request, deadline))
+					() -> this.wakes.pace(request, (portion) -> admit(portion, deadline)))
 			.whenComplete((outcomes, failure) -> {
 				this.inProgress.remove(request.token(), attempt);
 				if (outcomes != null) {
@@ -396,7 +400,7 @@ public final class LocalStart {
 		};
 		Consumer<String> onStarted = (id) -> {
 			if (request.isWake()) {
-				this.supervisor.markWoken(id);
+				this.wakes.onStarted(Objects.requireNonNull(claimed.get(id)).spec());
 			}
 			started.add(id);
 		};

@@ -63,6 +63,11 @@ public final class StartErrors {
 					.formatted(this.context.node().name()));
 	}
 
+	Map<String, StartOutcome> busy(Collection<StoredSpec> specs) {
+		return fail(specs, Reason.OVERLOADED, "Node %s is busy with earlier reminders and durable messages of this type"
+			.formatted(this.context.node().name()));
+	}
+
 	Failed failed(String id, Throwable failure) {
 		return new Failed(
 				new ProcessError(id, this.context.node().name(), reason(failure), ErrorText.withRoot(failure)));

@@ -8,6 +8,8 @@ package io.processhub.engine.lifecycle;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 import io.processhub.ProcessError;
 import io.processhub.directory.ProcessRecord;
@@ -87,6 +89,20 @@ public sealed interface StartOutcome {
 	 */
 	record Failed(ProcessError error) implements StartOutcome {
 
+	}
+
+	/**
+	 * Combine the outcomes of the parts of a request.
+	 */
+	static CompletionStage<Map<String, StartOutcome>> merge(List<CompletionStage<Map<String, StartOutcome>>> parts) {
+		CompletionStage<Map<String, StartOutcome>> merged = CompletableFuture.completedStage(new HashMap<>());
+		for (CompletionStage<Map<String, StartOutcome>> part : parts) {
+			merged = merged.thenCombine(part, (all, more) -> {
+				all.putAll(more);
+				return all;
+			});
+		}
+		return merged;
 	}
 
 	static void writeAll(Map<String, StartOutcome> outcomes, WireWriter writer) {

@@ -30,7 +30,9 @@ import io.processhub.engine.rows.PassivatedProcesses;
 import io.processhub.engine.rows.StoreRequests;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
+import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 
@@ -173,14 +175,16 @@ public final class AbsentRecipients {
 	}
 
 	/**
-	 * Read the first waiting message of each process. Blocks.
+	 * Read the first waiting message of each process. The store returns only a few large
+	 * messages at a time, so this can take several reads. Blocks.
 	 * @param discards collects, by process id, the action that discards an orphaned
 	 * outcome
 	 */
 	private Map<String, Head> readHeads(ProcessStore processes, List<String> ids, Map<String, Runnable> discards) {
 		String hub = this.context.hubId();
 		Map<String, Head> heads = new HashMap<>();
-		processes.messages().read(hub, ids, 1).forEach((id, queue) -> queue.items().forEach((first) -> {
+		Map<String, Slice<StoredMessage>> queues = processes.messages().read(hub, ids, 1);
+		queues.forEach((id, queue) -> queue.items().forEach((first) -> {
 			Optional<MessageDocument> document = this.table.serializer().tryParse(first.body());
 			MessageDocument outcome = document.filter(MessageDocument::outcome).orElse(null);
 			if (outcome == null) {
@@ -196,6 +200,10 @@ public final class AbsentRecipients {
 				heads.put(id, Head.ORPHANED);
 			}
 		}));
+		List<String> omitted = ids.stream().filter((id) -> queues.containsKey(id) && !heads.containsKey(id)).toList();
+		if (!omitted.isEmpty() && !heads.isEmpty()) {
+			heads.putAll(readHeads(processes, omitted, discards));
+		}
 		return heads;
 	}
 
@@ -220,7 +228,8 @@ public final class AbsentRecipients {
 
 	/**
 	 * Activate processes as a reminder does, which has no effect on a process that is
-	 * stopped in the meantime.
+	 * stopped in the meantime. A process whose node has no room is not reported as
+	 * failed, because the {@link MessagePoller} soon repeats the notification.
 	 */
 	private void activate(List<Lookup> requesters) {
 		this.passivated.find(requesters.stream().map(Lookup::id).toList())
@@ -229,7 +238,7 @@ public final class AbsentRecipients {
 						.thenApply(StartResult::errors))
 			.exceptionally((failure) -> List.of())
 			.thenAccept((errors) -> requesters.forEach((lookup) -> errors.stream()
-				.filter((error) -> error.id().equals(lookup.id()))
+				.filter((error) -> error.id().equals(lookup.id()) && error.reason() != ProcessError.Reason.OVERLOADED)
 				.findFirst()
 				.ifPresentOrElse(
 						(error) -> lookup.result().completeExceptionally(new IllegalStateException(error.message())),

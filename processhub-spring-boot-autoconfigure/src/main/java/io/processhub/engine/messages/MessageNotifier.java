@@ -18,6 +18,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.NodeOverloadedException;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
 import io.processhub.directory.ProcessRecord;
@@ -254,7 +255,9 @@ public final class MessageNotifier {
 		return wanted.thenCompose((create) -> create ? create(id, spec) : CompletableFuture.completedStage(null))
 			.handle((started, failure) -> {
 				ProcessRecord record = this.registry.get(id);
-				if (failure != null) {
+				// A node without room has not attempted the start, and the MessagePoller
+				// soon repeats the notification
+				if (failure != null && !(FailureCode.unwrap(failure) instanceof NodeOverloadedException)) {
 					String reason = "does not start: " + ErrorText.withRoot(FailureCode.unwrap(failure));
 					this.unstartable.put(id, reason);
 					this.context.retryLater(BACKOFF, () -> this.unstartable.remove(id));

@@ -28,6 +28,7 @@ import io.processhub.engine.database.BatchSender;
 import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.support.HubContext;
 import io.processhub.state.SnapshotFormat;
+import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
@@ -51,6 +52,17 @@ public final class PassivatedProcesses {
 	 * due reminder.
 	 */
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(10));
+
+	/**
+	 * The delay before the next attempt to activate a process whose node had no room.
+	 */
+	private static final Duration NO_ROOM_DELAY = Duration.ofSeconds(1);
+
+	/**
+	 * The total size of specs from which the store may return fewer due processes than it
+	 * was asked for.
+	 */
+	private static final int LARGE_SPECS = 1 << 20;
 
 	private final HubContext context;
 
@@ -213,7 +225,7 @@ public final class PassivatedProcesses {
 	 * because it is due at the end of its retention.
 	 * @return completes with the processes; fails if the store does not respond
 	 */
-	public CompletionStage<List<Due>> due(int limit) {
+	public CompletionStage<Slice<Due>> due(int limit) {
 		Instant now = now();
 		return this.store.attempt((store) -> store.due(this.context.hubId(), now, limit)).thenApply((processes) -> {
 			List<Due> due = new ArrayList<>();
@@ -234,7 +246,8 @@ public final class PassivatedProcesses {
 			});
 			passivate(postponed).whenComplete(
 					(done, failure) -> removeUnlisted(processes.stream().filter(UnlistedRows::isUnlisted).toList()));
-			return due;
+			long bytes = processes.stream().mapToLong((process) -> process.spec().length).sum();
+			return new Slice<>(due, processes.size() == limit || bytes >= LARGE_SPECS);
 		});
 	}
 
@@ -249,12 +262,15 @@ public final class PassivatedProcesses {
 
 	/**
 	 * Postpone the activation of processes that could not be activated, so that they do
-	 * not block other due processes.
+	 * not block other due processes. Their reminders keep their due times.
+	 * @param withoutRoom the ids of those that were refused only for lack of room
 	 */
-	public CompletionStage<?> postpone(List<Due> processes) {
+	public CompletionStage<?> postpone(List<Due> processes, Set<String> withoutRoom) {
+		Instant soon = now().plus(NO_ROOM_DELAY);
 		Instant later = retryTime();
 		List<SleepRequest> requests = processes.stream()
-			.map((process) -> new SleepRequest(process.spec().id(), process.epoch(), later))
+			.map((process) -> new SleepRequest(process.spec().id(), process.epoch(),
+					withoutRoom.contains(process.spec().id()) ? soon : later))
 			.toList();
 		return passivate(requests);
 	}

@@ -11,12 +11,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,8 @@ import io.processhub.store.StoredProcess;
  * Reads and changes the rows of passivated processes.
  */
 final class PassivatedRows {
+
+	private static final int MAX_DUE_BYTES = 4 << 20;
 
 	private final JdbcTemplate jdbc;
 
@@ -73,11 +79,25 @@ final class PassivatedRows {
 		return found;
 	}
 
+	/**
+	 * Read the most overdue rows. The sizes are read first, because a spec contains the
+	 * argument of its process, which can be large.
+	 */
 	List<StoredProcess> due(String hub, Instant until, int limit) {
-		return this.jdbc.query(
-				JdbcProcessStore.SELECT + this.table + " WHERE WAKE_AT <= ? AND HUB_ID = ? AND PHASE = "
-						+ JdbcProcessStore.PASSIVATED + " ORDER BY WAKE_AT LIMIT " + limit,
-				JdbcProcessStore::process, until.toEpochMilli(), hub);
+		Map<String, Long> epochs = new LinkedHashMap<>();
+		AtomicLong bytes = new AtomicLong();
+		this.jdbc.query("SELECT PROCESS_ID, EPOCH, OCTET_LENGTH(SPEC) FROM " + this.table
+				+ " WHERE WAKE_AT <= ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.PASSIVATED
+				+ " ORDER BY WAKE_AT LIMIT " + limit, (row) -> {
+					if (bytes.getAndAdd(row.getLong(3)) < MAX_DUE_BYTES) {
+						epochs.put(row.getString(1), row.getLong(2));
+					}
+				}, until.toEpochMilli(), hub);
+		// A row with another epoch has been activated since, and may no longer be due
+		Map<String, StoredProcess> found = find(hub, epochs.keySet()).stream()
+			.filter((process) -> Objects.equals(epochs.get(process.id()), process.epoch()))
+			.collect(Collectors.toMap(StoredProcess::id, Function.identity()));
+		return epochs.keySet().stream().filter(found::containsKey).map(found::get).toList();
 	}
 
 	Set<String> remove(String hub, Collection<String> ids, Consumer<Set<String>> beforeCommit) {

@@ -236,6 +236,17 @@ abstract class JdbcStoreContract extends JournalStoreContract {
 	}
 
 	@Test
+	void dueProcessesWithLargeSpecsAreReturnedAFewAtATime() {
+		String hub = "large-" + UUID.randomUUID();
+		for (int i = 9; i >= 0; i--) {
+			store().take(hub, List.of(new TakeRequest("p" + i, 7, 1, 10, "a", new byte[900_000], TakeCause.STARTED)));
+			store().sleep(hub, List.of(new SleepRequest("p" + i, 10, Instant.ofEpochSecond(100 - i))));
+		}
+		assertThat(store().due(hub, Instant.ofEpochSecond(100), 500)).extracting(StoredProcess::id)
+			.containsExactly("p9", "p8", "p7", "p6", "p5");
+	}
+
+	@Test
 	void removedProcessesLeaveNoSpec() {
 		String hub = "erased-" + UUID.randomUUID();
 		byte[] spec = "argument".getBytes(StandardCharsets.UTF_8);
