@@ -97,8 +97,8 @@ final class ClusterTables implements MemberListProvider, AutoCloseable {
 		return StartupWatchdog.call("the database, to check the table for " + feature, () -> {
 			DatabaseClock clock = clock(feature);
 			String table = QualifiedPrefix.of(this.jdbc, this.properties.tablePrefix()) + name;
-			new OptionalTables(this.dataSource, this.properties, "cluster").require(table, columns, "HEARTBEAT_AT",
-					feature);
+			new OptionalTables(this.dataSource, this.properties, "cluster").require(table, columns, "CLUSTER_NAME",
+					"HEARTBEAT_AT", feature);
 			return factory.create(connect(table, name), table, clock);
 		});
 	}

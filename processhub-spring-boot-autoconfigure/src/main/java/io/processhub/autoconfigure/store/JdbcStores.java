@@ -112,7 +112,8 @@ final class JdbcStores {
 	private static void requireJournalTable(DataSource dataSource, StoreProperties.Jdbc properties, String prefix) {
 		StartupWatchdog.call("the database, to check the journal table", () -> {
 			new OptionalTables(dataSource, properties, "journal").require(prefix + "JOURNAL",
-					"ID, HUB_ID, PROCESS_ID, RECORDED_AT, EXPIRES_AT, BODY", "EXPIRES_AT", "@HubProcess(journal)");
+					"ID, HUB_ID, PROCESS_ID, RECORDED_AT, EXPIRES_AT, BODY", "PROCESS_ID", "EXPIRES_AT",
+					"@HubProcess(journal)");
 			return true;
 		});
 	}

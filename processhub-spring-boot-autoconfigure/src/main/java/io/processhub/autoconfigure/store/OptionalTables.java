@@ -45,15 +45,17 @@ final class OptionalTables {
 	/**
 	 * Create a missing table if the settings allow that, and fail with the remedy if the
 	 * table cannot be used.
+	 * @param keyColumn the first column of an index, which holds names that are never
+	 * empty
 	 * @param numericColumn a column on which the privilege to update is tested
 	 */
-	void require(String table, String columns, String numericColumn, String feature) {
+	void require(String table, String columns, String keyColumn, String numericColumn, String feature) {
 		createIfMissing(table, columns, feature);
-		checkPrivileges(table, numericColumn, feature);
+		checkPrivileges(table, keyColumn, numericColumn, feature);
 	}
 
 	private void createIfMissing(String table, String columns, String feature) {
-		String query = "SELECT " + columns + " FROM " + table;
+		String query = "SELECT " + columns + " FROM " + table + " WHERE 1 = 0";
 		ScriptException failure = new ProcessStoreSchema(this.dataSource, this.properties, "optional:" + this.script)
 			.createUnless(() -> probe(query) == null);
 		DataAccessException error = probe(query);
@@ -72,9 +74,11 @@ final class OptionalTables {
 				cause);
 	}
 
-	private void checkPrivileges(String table, String numericColumn, String feature) {
-		for (String statement : List.of("INSERT INTO %1$s SELECT * FROM %1$s",
-				"UPDATE %s SET " + numericColumn + " = 0", "DELETE FROM %s")) {
+	private void checkPrivileges(String table, String keyColumn, String numericColumn, String feature) {
+		// With sql_safe_updates, MariaDB and MySQL require a condition on a key
+		String noRows = " WHERE " + keyColumn + " = ''";
+		for (String statement : List.of("INSERT INTO %1$s SELECT * FROM %1$s WHERE 1 = 0",
+				"UPDATE %s SET " + numericColumn + " = 0" + noRows, "DELETE FROM %s" + noRows)) {
 			DataAccessException error = probe(statement.formatted(table));
 			if (error != null) {
 				throw new HubConfigurationException("",
@@ -90,13 +94,13 @@ final class OptionalTables {
 	}
 
 	/**
-	 * Run a statement on no rows.
+	 * Run a statement that matches no rows.
 	 * @return the error if the database has rejected the statement, otherwise
 	 * {@code null}
 	 */
 	private @Nullable DataAccessException probe(String statement) {
 		try {
-			this.jdbc.execute(statement + " WHERE 1 = 0");
+			this.jdbc.execute(statement);
 			return null;
 		}
 		catch (DataAccessException ex) {

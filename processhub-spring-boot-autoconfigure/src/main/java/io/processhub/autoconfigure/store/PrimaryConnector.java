@@ -55,8 +55,9 @@ final class PrimaryConnector implements DedicatedConnection.Connector {
 		if (this.driver != null) {
 			this.driver.initialize(jdbc);
 		}
-		// A standby rejects this statement, but would answer queries with stale rows
-		jdbc.update("UPDATE " + this.table + " SET HEARTBEAT_AT = 0 WHERE 1 = 0");
+		// A standby rejects this statement, but would answer queries with stale rows. No
+		// cluster has an empty name, and sql_safe_updates requires a condition on a key
+		jdbc.update("UPDATE " + this.table + " SET HEARTBEAT_AT = 0 WHERE CLUSTER_NAME = ''");
 	}
 
 	/**

@@ -63,12 +63,13 @@ final class WritableConnections extends DelegatingDataSource {
 	}
 
 	/**
-	 * Check that a connection can write, by executing an update that matches no row.
+	 * Check that a connection can write, by executing an update that matches no row. Its
+	 * condition is on a key, as {@code sql_safe_updates} requires.
 	 * @throws SQLException if the server is read-only, or the connection is lost
 	 */
 	static void verify(Connection connection, String table) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
-			statement.executeUpdate("UPDATE " + table + " SET SLOT = SLOT WHERE 1 = 0");
+			statement.executeUpdate("UPDATE " + table + " SET SLOT = SLOT WHERE PROCESS_ID = ''");
 		}
 		catch (SQLException ex) {
 			// Ignore other errors, such as a missing table, because the store's next

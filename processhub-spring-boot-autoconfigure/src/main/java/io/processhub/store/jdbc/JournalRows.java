@@ -148,19 +148,27 @@ final class JournalRows {
 		List<Long> ids = List.copyOf(expiries.keySet());
 		for (int from = 0; from < ids.size(); from += RowsById.BATCH_SIZE) {
 			List<Long> some = ids.subList(from, Math.min(from + RowsById.BATCH_SIZE, ids.size()));
-			jdbc.update(deleteByIds(jdbc, some), some.toArray());
+			deleteByIds(jdbc, some);
 		}
 		return new Deletion(ids.size() == ROWS_PER_DELETE, ids.isEmpty() ? 0 : Collections.max(expiries.values()));
 	}
 
-	private String deleteByIds(JdbcTemplate jdbc, List<Long> ids) {
-		if (!isInnodb(jdbc)) {
-			return "DELETE FROM " + this.table + " WHERE ID IN (" + repeat("?", ids) + ")";
+	/**
+	 * Delete entries by id. For an IN list, InnoDB may scan the table despite an index
+	 * hint, and wait for the uncommitted entries of other processes. MySQL therefore gets
+	 * a join. MariaDB refuses that join with {@code sql_safe_updates}, and gets a batch.
+	 */
+	private void deleteByIds(JdbcTemplate jdbc, List<Long> ids) {
+		switch (Dialect.of(jdbc)) {
+			case MYSQL -> jdbc.update(
+					"DELETE %1$s FROM (SELECT ? AS WANTED%2$s) U STRAIGHT_JOIN %1$s FORCE INDEX (PRIMARY) ON ID = WANTED"
+						.formatted(this.table, " UNION ALL SELECT ?".repeat(ids.size() - 1)),
+					ids.toArray());
+			case MARIADB -> jdbc.batchUpdate("DELETE FROM " + this.table + " WHERE ID = ?",
+					ids.stream().map((id) -> new Object[] { id }).toList());
+			default ->
+				jdbc.update("DELETE FROM " + this.table + " WHERE ID IN (" + repeat("?", ids) + ")", ids.toArray());
 		}
-		// For an IN list, InnoDB may scan the table despite an index hint, and wait for
-		// the uncommitted entries of other processes
-		return "DELETE %1$s FROM (SELECT ? AS WANTED%2$s) U STRAIGHT_JOIN %1$s FORCE INDEX (PRIMARY) ON ID = WANTED"
-			.formatted(this.table, " UNION ALL SELECT ?".repeat(ids.size() - 1));
 	}
 
 	private static boolean isInnodb(JdbcTemplate jdbc) {

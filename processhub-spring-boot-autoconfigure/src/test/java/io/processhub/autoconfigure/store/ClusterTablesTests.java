@@ -399,6 +399,17 @@ class ClusterTablesTests {
 		}
 
 		@Test
+		void tablesWorkIfTheServerRequiresAKeyInEachUpdate() {
+			assumeTrue(isInnodb());
+			HikariDataSource pool = poolWith("SET sql_safe_updates = 1");
+			NodeTable nodes = tables(pool).openNodeTable();
+			nodes.register(NODE);
+			assertThat(nodes.heartbeat("b")).isTrue();
+			assertThat(nodes.removeIfStale("b", Duration.ZERO)).isTrue();
+			assertThat(join(listsWithVersionOne(pool).heartbeat("hub", 1))).isTrue();
+		}
+
+		@Test
 		void heartbeatsInOneMillisecondFindTheirRowIfTheDriverCountsChangedRows() {
 			assumeTrue(isInnodb());
 			HikariDataSource pool = poolWith("SET timestamp = 1792891800");

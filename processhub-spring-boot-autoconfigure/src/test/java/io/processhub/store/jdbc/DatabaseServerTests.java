@@ -70,6 +70,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("slow")
 class DatabaseServerTests {
 
+	/**
+	 * Lets the server refuse each update and delete that does not use a key.
+	 */
+	private static final String SAFE_UPDATES = "sessionVariables=sql_safe_updates=1";
+
 	@Nested
 	class Postgresql extends OnServer {
 
@@ -171,7 +176,7 @@ class DatabaseServerTests {
 
 		@Override
 		DatabaseServer start() {
-			return DatabaseServer.mariadb("");
+			return DatabaseServer.mariadb(SAFE_UPDATES);
 		}
 
 		@Test
@@ -232,7 +237,7 @@ class DatabaseServerTests {
 
 		@Override
 		DatabaseServer start() {
-			return DatabaseServer.oldestMysql("&rewriteBatchedStatements=true&useAffectedRows=true");
+			return DatabaseServer.oldestMysql("&rewriteBatchedStatements=true&useAffectedRows=true&" + SAFE_UPDATES);
 		}
 
 	}
