@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Thrown when a process is currently unreachable, because its node has left, is
  * unresponsive or uses an incompatible protocol version, or because the process has
  * failed permanently after too many crashes. The message may still have been handled, for
- * example if the outcome of its transaction is unknown.
+ * example if the outcome of its transaction is unknown. If a retry cannot succeed, the
+ * exception is a {@link NonTransientProcessException}.
  *
  * @since 0.1.0
  */

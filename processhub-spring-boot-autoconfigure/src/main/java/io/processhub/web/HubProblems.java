@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
@@ -17,6 +18,7 @@ import io.processhub.CallTimeoutException;
 import io.processhub.IdempotencyKeyMismatchException;
 import io.processhub.InvalidProcessException;
 import io.processhub.NodeOverloadedException;
+import io.processhub.NonTransientProcessException;
 import io.processhub.ProcessAlreadyStartedException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
@@ -77,6 +79,9 @@ final class HubProblems {
 		if (failure instanceof InvalidProcessException) {
 			return HttpStatus.BAD_REQUEST;
 		}
+		if (failure instanceof NonTransientProcessException) {
+			return HttpStatus.INTERNAL_SERVER_ERROR;
+		}
 		return (failure instanceof CallTimeoutException) ? HttpStatus.GATEWAY_TIMEOUT : HttpStatus.SERVICE_UNAVAILABLE;
 	}
 
@@ -84,6 +89,9 @@ final class HubProblems {
 		String process = (failure.getProcessId() != null) ? "process '" + failure.getProcessId() + "'" : "process";
 		if (failure instanceof NodeOverloadedException) {
 			return "The %s cannot be started at the moment. Try again later.".formatted(process);
+		}
+		if (failure instanceof NonTransientProcessException) {
+			return "The %s cannot handle this request, and a retry would fail too.".formatted(process);
 		}
 		if (failure instanceof ProcessUnavailableException) {
 			return "The %s is unavailable. The request may or may not have been handled.".formatted(process);

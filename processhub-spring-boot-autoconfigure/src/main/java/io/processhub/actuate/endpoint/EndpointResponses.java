@@ -17,6 +17,7 @@ import io.processhub.HubPartitionedException;
 import io.processhub.InvalidProcessException;
 import io.processhub.MessageSerializationException;
 import io.processhub.MissingChildMappingException;
+import io.processhub.NonTransientProcessException;
 import io.processhub.ProcessAlreadyStartedException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessNotFoundException;
@@ -75,6 +76,9 @@ final class EndpointResponses {
 				|| failure instanceof MissingChildMappingException
 				|| failure instanceof MessageSerializationException) {
 			return WebEndpointResponse.STATUS_BAD_REQUEST;
+		}
+		if (failure instanceof NonTransientProcessException) {
+			return WebEndpointResponse.STATUS_INTERNAL_SERVER_ERROR;
 		}
 		if (failure instanceof HubNotRunningException || failure instanceof HubPartitionedException
 				|| failure instanceof ProcessUnavailableException || failure instanceof CallTimeoutException) {

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNotRunningException;
 import io.processhub.MessageSerializationException;
-import io.processhub.ProcessUnavailableException;
 import io.processhub.SendOptions;
 import io.processhub.engine.events.Observer;
 import io.processhub.engine.lifecycle.SpecReader;
@@ -32,6 +31,7 @@ import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubObservation;
 import io.processhub.propagation.Propagation;
 import io.processhub.state.PendingMessage;
+import io.processhub.state.StoreFailures;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
@@ -315,13 +315,13 @@ public final class DurableSender {
 		commit.follow(committed.<Void>handle((done, failure) -> {
 			commit.unwatch();
 			if (failure != null || !done) {
-				throw new ProcessUnavailableException(this.calls.hubId(), message.processId(),
-						"The durable message %s to %s of hub '%s' %s".formatted(message.name(),
-								TaskType.describe(message.processId()), this.calls.hubId(),
-								(failure != null)
-										? "may or may not have been stored. Only one with a key is safe to send again, unless it is a replacement"
-										: otherwise),
-						(failure != null) ? FailureCode.unwrap(failure) : null);
+				throw StoreFailures
+					.toException(this.calls.hubId(), message.processId(), "The durable message %s to %s of hub '%s' %s"
+						.formatted(message.name(), TaskType.describe(message
+							.processId()), this.calls.hubId(), (failure != null)
+									? "may or may not have been stored. Only one with a key is safe to send again, unless it is a replacement"
+									: otherwise),
+							(failure != null) ? FailureCode.unwrap(failure) : null);
 			}
 			if (message.dueAt() == null) {
 				this.notifier.onMessageSent(message);

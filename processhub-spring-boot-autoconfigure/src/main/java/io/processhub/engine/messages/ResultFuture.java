@@ -19,11 +19,11 @@ import io.processhub.MessageSerializationException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessNotFoundException;
-import io.processhub.ProcessUnavailableException;
 import io.processhub.engine.routing.CallContext;
 import io.processhub.engine.routing.CallFuture;
 import io.processhub.logging.ErrorText;
 import io.processhub.state.ProcessResult;
+import io.processhub.state.StoreFailures;
 import io.processhub.supervisor.ProcessSupervisor;
 
 /**
@@ -156,7 +156,7 @@ final class ResultFuture extends CallFuture<@Nullable Object> {
 	}
 
 	void onUnreadable(Throwable cause) {
-		fail(new ProcessUnavailableException(this.hub, this.processId,
+		fail(StoreFailures.toException(this.hub, this.processId,
 				describe("cannot be read from the process store: " + ErrorText.rootMessage(cause)), cause));
 	}
 

@@ -19,6 +19,7 @@ import io.processhub.MailboxFullException;
 import io.processhub.MessageHandlerException;
 import io.processhub.MessageSerializationException;
 import io.processhub.NodeOverloadedException;
+import io.processhub.NonTransientProcessException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessNotFoundException;
@@ -68,7 +69,10 @@ public enum FailureCode {
 	KEY_MISMATCH(IdempotencyKeyMismatchException.class),
 
 	/** The node has no memory left for the process. */
-	OVERLOADED(NodeOverloadedException.class);
+	OVERLOADED(NodeOverloadedException.class),
+
+	/** A retry would fail in the same way. */
+	NON_TRANSIENT(NonTransientProcessException.class);
 
 	private static final FailureCode[] FAILURES = values();
 
@@ -117,7 +121,7 @@ public enum FailureCode {
 			return;
 		}
 		writer.writeByte(kind.ordinal()).writeString(text).writeOptionalString(failure.getProcessId());
-		ValueRefusedException refusal = (kind == UNAVAILABLE || kind == SERIALIZATION)
+		ValueRefusedException refusal = (kind == UNAVAILABLE || kind == NON_TRANSIENT || kind == SERIALIZATION)
 				? ValueRefusedException.find(failure) : null;
 		if (refusal != null) {
 			writer.writeString(refusal.getPath())
@@ -179,6 +183,7 @@ public enum FailureCode {
 			case HANDLER -> throw new WireException("A handler failure is not expected here");
 			case NOT_FOUND -> new ProcessNotFoundException(hub, processId, text);
 			case UNAVAILABLE -> new ProcessUnavailableException(hub, processId, text, readRefusal(reader));
+			case NON_TRANSIENT -> new NonTransientProcessException(hub, processId, text, readRefusal(reader));
 			case MAILBOX_FULL -> new MailboxFullException(hub, processId, text);
 			case NO_HANDLER -> new MessageHandlerException(hub, processId, text);
 			case SERIALIZATION -> new MessageSerializationException(hub, processId, text, readRefusal(reader));

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.CallTimeoutException;
 import io.processhub.MailboxFullException;
+import io.processhub.NonTransientProcessException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessSpec;
 import io.processhub.ProcessState;
@@ -116,9 +117,10 @@ public final class DeliveryErrors {
 	}
 
 	ProcessHubException permanentlyFailed(ProcessRecord record) {
-		return new ProcessUnavailableException(this.context.hubId(), record.process(),
+		return new NonTransientProcessException(this.context.hubId(), record.process(),
 				"Process '%s' in hub '%s' permanently failed after %d restarts. Start it again"
-					.formatted(record.process(), this.context.hubId(), record.restarts()));
+					.formatted(record.process(), this.context.hubId(), record.restarts()),
+				null);
 	}
 
 	/**

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
+import io.processhub.NonTransientProcessException;
 import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 
@@ -47,8 +48,9 @@ abstract sealed class DurablePersistence extends StatePersistence permits Period
 			checkpoint(instance, result);
 		}
 		else {
-			result.fail(context.unavailable(this.cell.id(),
-					"only the state of a process with one instance can be saved", null));
+			result.fail(new NonTransientProcessException(context.hub(), this.cell.id(),
+					context.describe(this.cell.id(), "only the state of a process with one instance can be saved"),
+					null));
 		}
 		return result.submitted();
 	}
