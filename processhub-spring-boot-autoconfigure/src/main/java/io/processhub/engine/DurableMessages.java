@@ -63,6 +63,14 @@ record DurableMessages(MessageTable table, CallReplies callReplies, WorkflowMess
 	}
 
 	/**
+	 * Discard what this node has cached of a database that has lost commits.
+	 */
+	void onCommitsLost() {
+		this.deletions.clearTombstones();
+		this.tasks.pauses().invalidate();
+	}
+
+	/**
 	 * Begin the shutdown.
 	 * @return a stage that completes when the tasks of this node have ended
 	 */

@@ -59,7 +59,8 @@ final class DurableParts {
 		WorkflowMessages messages = new WorkflowMessages(context, table, deletions, journals,
 				() -> hub.messages().notifier());
 		MessageWriter writer = new MessageWriter(context, table);
-		MessageResults results = new MessageResults(context, messages, writer, ports.monitor());
+		MessageResults results = new MessageResults(context, messages, writer, ports.monitor(),
+				(id, epoch) -> hub.lostCommits.stopIfBehind(store.store(), id, epoch));
 		LostRuns lostRuns = new LostRuns(context, table, hub.nodes, () -> hub.messages().tasks().advanceAll());
 		TaskDispatcher tasks = new TaskDispatcher(
 				new TaskEnvironment(context, hub.supervisor, messages, results, store.tasks(), ports.propagation(),

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.Assert;
 
 import io.processhub.HubNode;
@@ -29,6 +30,7 @@ import io.processhub.SendOptions;
 import io.processhub.StopReason;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.StoredSpec;
 import io.processhub.engine.control.DeclaredSets;
 import io.processhub.engine.control.FailedReminders;
 import io.processhub.engine.control.IdlePassivator;
@@ -118,6 +120,7 @@ import io.processhub.engine.routing.Router;
 import io.processhub.engine.routing.StreamRequest;
 import io.processhub.engine.rows.DirectoryRestorer;
 import io.processhub.engine.rows.JournalCleaner;
+import io.processhub.engine.rows.LostCommits;
 import io.processhub.engine.rows.OrphanedRowLookup;
 import io.processhub.engine.rows.OrphanedRowRecovery;
 import io.processhub.engine.rows.OutdatedRows;
@@ -125,6 +128,7 @@ import io.processhub.engine.rows.PassivatedProcesses;
 import io.processhub.engine.rows.ProcessExpiry;
 import io.processhub.engine.rows.ProjectedRows;
 import io.processhub.engine.rows.Reprojection;
+import io.processhub.engine.rows.ReturnedRows;
 import io.processhub.engine.rows.SeparateClusterDetector;
 import io.processhub.engine.rows.StateTranscoder;
 import io.processhub.engine.rows.StoreCatalog;
@@ -296,7 +300,13 @@ final class HubParts {
 
 	final SeparateClusterDetector separateClusters;
 
+	final LostCommitListener lossListener = new LostCommitListener(this);
+
+	final LostCommits lostCommits;
+
 	final SupersededInstances superseded;
+
+	final ReturnedRows returnedRows;
 
 	final OrphanedRowRecovery orphanedRows;
 
@@ -436,10 +446,14 @@ final class HubParts {
 		this.separateClusters = new SeparateClusterDetector(this.context, this.registry, this.directory, readiness,
 				requests);
 		Fence rowFence = new Fence(this.supervisor, this.trigger, ports.monitor(), this.separateClusters::rowLost);
+		this.lostCommits = new LostCommits(this.context, this.registry, this.supervisor, this.busy, this.store.saves(),
+				ports.monitor(), this.lossListener);
 		this.superseded = new SupersededInstances(this.context, this.registry, this.supervisor, this.busy, requests,
-				(id, epoch) -> rowFence.stop(id, epoch, StopReason.FENCED));
+				this.lostCommits, (id, epoch) -> rowFence.stop(id, epoch, StopReason.FENCED));
+		this.returnedRows = new ReturnedRows(this.context, this.nodes, this.requests, requests, this.lostCommits,
+				this::activate);
 		this.orphanedRows = new OrphanedRowRecovery(this.context, this.registry, this.synchronizer, this.nodes,
-				readiness, this.trigger, requests, this.lost, this.directory, this.superseded);
+				readiness, this.trigger, requests, this.lost, this.directory, this.superseded, this.returnedRows);
 		this.rowLookup = new OrphanedRowLookup(this.context, this.registry, this.directory, requests,
 				this.orphanedRows);
 		this.absence = new AbsenceCheck(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
@@ -463,6 +477,7 @@ final class HubParts {
 
 		HubEngineDurability durability = settings.durability();
 		StoreStateWriter storeWriter = new StoreStateWriter(this.context, this.supervisor, this.store, rowFence,
+				this.lostCommits, this::isDeletionAnnounced,
 				(target, commits) -> messages().workflows().save(target, commits), ports.monitor(),
 				durability.writers(), durability.batchSize());
 		DirectoryStateWriter directoryWriter = new DirectoryStateWriter(this.context, this.directory, this.synchronizer,
@@ -622,6 +637,10 @@ final class HubParts {
 		}
 	}
 
+	private boolean isDeletionAnnounced(long messageId) {
+		return this.durable != null && this.durable.deletions().isAnnounced(messageId);
+	}
+
 	private void readMessages(List<String> ids) {
 		if (this.durable != null) {
 			this.durable.reader().read(ids);
@@ -635,6 +654,10 @@ final class HubParts {
 
 	private CompletionStage<?> create(ProcessSpec spec) {
 		return this.creation.create(spec);
+	}
+
+	private CompletionStage<?> activate(List<StoredSpec> specs, long deadline) {
+		return this.commands.activate(specs, deadline);
 	}
 
 	private CompletionStage<Void> reconcile() {

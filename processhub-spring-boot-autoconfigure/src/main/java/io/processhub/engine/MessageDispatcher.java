@@ -204,6 +204,9 @@ final class MessageDispatcher implements MessageReceiver {
 				this.hub.moves.pinned(frame.body());
 				reply(member, frame, CompletableFuture.completedStage(emptyBody(null)));
 			}
+			case FIND_REMOVED ->
+				this.hub.requests.reply(member, frame.correlation(), this.hub.returnedRows.requested(frame.body()));
+			case COMMITS_LOST -> this.hub.context.background().execute(this.hub.lossListener::check);
 			case NOTICE -> this.hub.onNotice(frame);
 			case DELETED -> {
 				if (this.hub.durable != null) {

@@ -68,7 +68,7 @@ final class ReportCollector implements HubDiagnostics {
 	@Override
 	public List<String> warnings() {
 		return Stream
-			.<WarningSource>of(this.memberWarnings, this.hub.separateClusters,
+			.<WarningSource>of(this.memberWarnings, this.hub.separateClusters, this.hub.lostCommits,
 					(this.hub.memberList != null) ? this.hub.memberList::warnings : List::of)
 			.flatMap((source) -> source.warnings().stream())
 			.toList();

@@ -267,6 +267,12 @@ public enum HubMeter implements MeterDocumentation, DescribedMeter {
 					+ "own the process"),
 
 	/**
+	 * Processes whose committed changes the database has lost.
+	 */
+	STORE_LOSSES("processhub.store.losses", Meter.Type.COUNTER, null,
+			"Processes for which this node has found that the database has lost committed changes"),
+
+	/**
 	 * How long requests have been waiting for the store.
 	 */
 	STORE_LAG("processhub.store.lag", Meter.Type.GAUGE, "seconds",

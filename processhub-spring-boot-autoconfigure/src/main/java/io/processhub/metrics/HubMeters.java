@@ -56,6 +56,8 @@ final class HubMeters implements HubMonitor {
 
 	private final Counter fenced;
 
+	private final Counter storeLosses;
+
 	private final Counter rejections;
 
 	private final Counter droppedItems;
@@ -83,6 +85,7 @@ final class HubMeters implements HubMonitor {
 		this.saves = this.meters.timer(HubMeter.SAVES, "saved");
 		this.failedSaves = this.meters.timer(HubMeter.SAVES, "failed");
 		this.fenced = this.meters.counter(HubMeter.FENCED);
+		this.storeLosses = this.meters.counter(HubMeter.STORE_LOSSES);
 		this.rejections = this.meters.counter(HubMeter.MAILBOX_REJECTIONS);
 		this.droppedItems = this.meters.counter(HubMeter.DROPPED_ITEMS);
 		this.synchronization = this.meters.counter(HubMeter.SYNCHRONIZATION);
@@ -215,6 +218,11 @@ final class HubMeters implements HubMonitor {
 	@Override
 	public void fenced() {
 		this.fenced.increment();
+	}
+
+	@Override
+	public void rowBehind() {
+		this.storeLosses.increment();
 	}
 
 	@Override

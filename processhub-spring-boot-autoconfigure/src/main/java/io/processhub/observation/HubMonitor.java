@@ -124,6 +124,13 @@ public interface HubMonitor {
 	}
 
 	/**
+	 * Called when this node finds that the database has lost committed changes of a
+	 * process.
+	 */
+	default void rowBehind() {
+	}
+
+	/**
 	 * Called when a message is rejected because the mailbox of its process is full, or
 	 * the memory budget of this node is exhausted.
 	 */

@@ -164,13 +164,15 @@ public final class SnapshotFormat {
 	 * @param epoch the epoch under which this node took ownership of the process in the
 	 * store
 	 * @param revision the revision that the snapshot is to have in the store
+	 * @param base the {@linkplain StateSave#base() base} of the snapshot
 	 */
-	public static byte[] writeOutageCopy(Snapshot snapshot, long epoch, long revision) {
+	public static byte[] writeOutageCopy(Snapshot snapshot, long epoch, long revision, long base) {
 		byte[] bytes = write(snapshot);
-		return new WireWriter(length(bytes) + 24).writeByte(OUTAGE_COPY)
+		return new WireWriter(length(bytes) + 32).writeByte(OUTAGE_COPY)
 			.writeLong(epoch)
 			.writeLong(revision)
 			.writeOptionalBytes(bytes)
+			.writeLong(base)
 			.toByteArray();
 	}
 
@@ -183,9 +185,8 @@ public final class SnapshotFormat {
 	 */
 	public static @Nullable StateSave readOutageCopy(String id, byte @Nullable [] bytes) {
 		WireReader reader = readerAfter(OUTAGE_COPY, bytes);
-		return (reader != null)
-				? new StateSave(id, reader.readLong(), reader.readLong(), toColumns(read(reader.readOptionalBytes())))
-				: null;
+		return (reader != null) ? new StateSave(id, reader.readLong(), reader.readLong(),
+				toColumns(read(reader.readOptionalBytes())), reader.readLong()) : null;
 	}
 
 	/**

@@ -60,6 +60,23 @@ public interface JournalStore {
 	void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt, List<NewMessage> entries);
 
 	/**
+	 * {@linkplain #fail(String, long, int, String, Instant, List) Record a failed
+	 * attempt} of a message that has been read. Has no effect on a message with another
+	 * {@linkplain StoredMessage#stamp() stamp}. The default implementation ignores the
+	 * stamp.
+	 * @param hub the hub id
+	 * @param message the message
+	 * @param attempts the number of failed attempts
+	 * @param error a description of the exception
+	 * @param retryAt the time of the next attempt, or {@code null} if there is none
+	 * @param entries the {@linkplain NewMessage#journalEntry entries}
+	 */
+	default void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt,
+			List<NewMessage> entries) {
+		fail(hub, message.id(), attempts, error, retryAt, entries);
+	}
+
+	/**
 	 * Read a page of the journal of a process, without the entries that have expired.
 	 * @param hub the hub id
 	 * @param processId the process id

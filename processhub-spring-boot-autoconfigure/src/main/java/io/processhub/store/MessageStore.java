@@ -55,6 +55,8 @@ public interface MessageStore {
 	 * @param commits the commits, of which several may belong to the same process
 	 * @return for each commit, whether it is now durable. If it is not, none of its
 	 * message changes has been applied
+	 * @throws MissingMessageException if a commit has handled a required message that the
+	 * store does not have
 	 */
 	List<Boolean> save(String hub, List<StateCommit> commits);
 
@@ -99,6 +101,21 @@ public interface MessageStore {
 	 * permanently failed
 	 */
 	void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt);
+
+	/**
+	 * {@linkplain #fail(String, long, int, String, Instant) Record a failed attempt} of a
+	 * message that has been read. Has no effect on a message with another
+	 * {@linkplain StoredMessage#stamp() stamp}. The default implementation ignores the
+	 * stamp.
+	 * @param hub the hub id
+	 * @param message the message
+	 * @param attempts the total number of failed attempts
+	 * @param error a description of the exception
+	 * @param retryAt the time of the next attempt, or {@code null} if there is none
+	 */
+	default void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt) {
+		fail(hub, message.id(), attempts, error, retryAt);
+	}
 
 	/**
 	 * Change the status of the delayed messages that are due from delayed to waiting, so

@@ -72,16 +72,15 @@ public interface ProcessStore {
 	 * @param hub the hub id
 	 * @param saves the saves, at most one for each process
 	 * @return for each save, in the same order, whether it is now durable; {@code false}
-	 * if the entry does not exist, has another epoch, or was removed
+	 * if the entry does not exist, has another epoch, was removed, or has a revision
+	 * below the {@linkplain StateSave#base() base} of the save
 	 */
 	List<Boolean> save(String hub, List<StateSave> saves);
 
 	/**
 	 * Return the current epochs of the given processes, leaving out those that are
 	 * passivated or removed. The result must reflect every change that has completed
-	 * before this call. When a handler has not changed the state, there is no save that
-	 * could be rejected, so the node uses this method to confirm that it still owns the
-	 * process before it replies.
+	 * before this call.
 	 * <p>
 	 * The default implementation reads all {@linkplain #processes processes} in the slots
 	 * of the ids. Override it with a lookup by id.
@@ -100,6 +99,32 @@ public interface ProcessStore {
 			}
 		}
 		return epochs;
+	}
+
+	/**
+	 * Return the versions of entries. The result must reflect every change that has
+	 * completed before this call. When a handler has not changed the state, there is no
+	 * save that could be rejected, so the node uses this method to confirm that it still
+	 * owns the process, and that the store has lost none of its saves, before it replies.
+	 * <p>
+	 * The default implementation suits a store that never loses a commit. It reports the
+	 * highest possible revisions, and reports a missing entry as removed.
+	 * @param hub the hub id
+	 * @param ids the process ids
+	 * @return the versions by process id, for the processes that have an entry
+	 */
+	default Map<String, EntryVersion> versions(String hub, Collection<String> ids) {
+		Map<String, EntryVersion> versions = new HashMap<>();
+		runningEpochs(hub, ids).forEach(
+				(id, epoch) -> versions.put(id, new EntryVersion(EntryVersion.Status.RUNNING, epoch, Long.MAX_VALUE)));
+		List<String> others = ids.stream().filter((id) -> !versions.containsKey(id)).toList();
+		if (!others.isEmpty()) {
+			others.forEach((id) -> versions.put(id,
+					new EntryVersion(EntryVersion.Status.REMOVED, Long.MAX_VALUE, Long.MAX_VALUE)));
+			asleep(hub, others).forEach((process) -> versions.put(process.id(),
+					new EntryVersion(EntryVersion.Status.PASSIVATED, process.epoch(), Long.MAX_VALUE)));
+		}
+		return versions;
 	}
 
 	/**
@@ -131,6 +156,20 @@ public interface ProcessStore {
 	 * @param requests the processes
 	 */
 	void remove(String hub, List<RemoveRequest> requests);
+
+	/**
+	 * {@linkplain #remove Remove} processes, and report the tombstones. If the entry of
+	 * such a process turns up again, the store has lost commits, and the process
+	 * continues. The default implementation suits a store that never loses a commit.
+	 * @param hub the hub id
+	 * @param requests the processes
+	 * @return the requests whose entry is now a tombstone of their incarnation; by
+	 * default, none
+	 */
+	default List<RemoveRequest> removeAndConfirm(String hub, List<RemoveRequest> requests) {
+		remove(hub, requests);
+		return List.of();
+	}
 
 	/**
 	 * Passivate processes. A passivated process keeps its state, but is not started after

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param cause the reason why the process is about to run
  * @param copy the last save that the cluster has kept as a backup because the store did
  * not respond, or {@code null} if there is none. It replaces the state of the entry
- * unless the entry has a later one
+ * unless the entry has a later one, or the copy {@linkplain StateSave#isAheadOf is ahead
+ * of} the entry
  * @since 0.1.0
  */
 public record TakeRequest(String id, int slot, long incarnation, long epoch, String node, byte[] spec, TakeCause cause,

@@ -61,6 +61,22 @@ public interface WorkflowMessageStore extends MessageStore {
 	void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts, String error);
 
 	/**
+	 * {@linkplain #replaceWithDeadLetter(String, long, NewMessage, int, String) Replace}
+	 * a message that has been read with a dead letter. Has no effect on a message with
+	 * another {@linkplain StoredMessage#stamp() stamp}. The default implementation
+	 * ignores the stamp.
+	 * @param hub the hub id
+	 * @param replaced the waiting message
+	 * @param message the recipient, the key, the name and the body of the dead letter
+	 * @param attempts the number of failed attempts
+	 * @param error a description of the exception
+	 */
+	default void replaceWithDeadLetter(String hub, StoredMessage replaced, NewMessage message, int attempts,
+			String error) {
+		replaceWithDeadLetter(hub, replaced.id(), message, attempts, error);
+	}
+
+	/**
 	 * {@linkplain #complete Replace} dead letters with their outcomes, preferably in one
 	 * commit that skips those which have been redriven in the meantime. The default
 	 * implementation completes one message after the other, whatever its status.
@@ -75,8 +91,8 @@ public interface WorkflowMessageStore extends MessageStore {
 		return ids.stream()
 			.flatMap((id) -> find(hub, id).stream())
 			.filter((letter) -> complete(hub,
-					List.of(new CompletedMessage(new HandledMessage(letter.id(), null),
-							outcomes.apply(letter).orElse(null), "", 0)))
+					List.of(new CompletedMessage(HandledMessage.of(letter, null), outcomes.apply(letter).orElse(null),
+							"", 0)))
 				.get(0))
 			.map(StoredMessage::id)
 			.collect(Collectors.toSet());

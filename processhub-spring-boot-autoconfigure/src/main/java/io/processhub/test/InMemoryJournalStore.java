@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.store.JournalStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StoredJournalEntry;
+import io.processhub.store.StoredMessage;
 import io.processhub.store.StoredProcess;
 
 /**
@@ -41,6 +42,19 @@ final class InMemoryJournalStore implements JournalStore {
 
 	void clear(String hub) {
 		this.journals.keySet().removeIf((key) -> key.hub().equals(hub));
+	}
+
+	Runnable backUp(String hub) {
+		Map<Key, NavigableMap<Long, NewMessage>> saved = new HashMap<>();
+		this.journals.forEach((key, journal) -> {
+			if (key.hub().equals(hub)) {
+				saved.put(key, new TreeMap<>(journal));
+			}
+		});
+		return () -> {
+			clear(hub);
+			saved.forEach((key, journal) -> this.journals.put(key, new TreeMap<>(journal)));
+		};
 	}
 
 	void add(String hub, NewMessage entry) {
@@ -69,8 +83,19 @@ final class InMemoryJournalStore implements JournalStore {
 	@Override
 	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt,
 			List<NewMessage> entries) {
+		fail(hub, id, 0, attempts, error, retryAt, entries);
+	}
+
+	@Override
+	public void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt,
+			List<NewMessage> entries) {
+		fail(hub, message.id(), message.stamp(), attempts, error, retryAt, entries);
+	}
+
+	private void fail(String hub, long id, long stamp, int attempts, String error, @Nullable Instant retryAt,
+			List<NewMessage> entries) {
 		synchronized (this.processes) {
-			if (this.processes.messageStore().tryFail(hub, id, attempts, error, retryAt)) {
+			if (this.processes.messageStore().tryFail(hub, id, stamp, attempts, error, retryAt)) {
 				addToExisting(hub, entries);
 			}
 		}

@@ -34,6 +34,7 @@ import io.processhub.store.KeyedMessages;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageStore.Slice;
 import io.processhub.store.MessageTransaction;
+import io.processhub.store.MissingMessageException;
 import io.processhub.store.NewMessage;
 import io.processhub.store.Replacement;
 import io.processhub.store.RequestCancellation;
@@ -54,6 +55,8 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 	private long lastId;
 
+	private long lastStamp;
+
 	private final InMemoryProcessStore processes;
 
 	private final KeyedMessages keyed;
@@ -68,6 +71,24 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 		this.pausedTasks.remove(hub);
 	}
 
+	synchronized Runnable backUp(String hub) {
+		List<Entry> saved = entries(hub).values().stream().map(Entry::copy).toList();
+		Set<String> paused = Set.copyOf(this.pausedTasks.getOrDefault(hub, Set.of()));
+		long savedId = this.lastId;
+		return () -> {
+			synchronized (this) {
+				clear(hub);
+				saved.forEach((entry) -> entries(hub).put(entry.id, entry.copy()));
+				this.pausedTasks.put(hub, new HashSet<>(paused));
+				this.lastId = this.hubs.values()
+					.stream()
+					.filter((entries) -> !entries.isEmpty())
+					.mapToLong(NavigableMap::lastKey)
+					.reduce(savedId, Math::max);
+			}
+		};
+	}
+
 	synchronized boolean isEmpty(String hub) {
 		return entries(hub).isEmpty() && this.pausedTasks.getOrDefault(hub, Set.of()).isEmpty();
 	}
@@ -77,7 +98,7 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 		for (NewMessage message : messages) {
 			String key = message.key();
 			if (key == null || claimKey(hub, key, message)) {
-				Entry entry = new Entry(++this.lastId, message);
+				Entry entry = new Entry(++this.lastId, ++this.lastStamp, message);
 				entries(hub).put(entry.id, entry);
 				Optional.ofNullable(message.cancelledKey())
 					.flatMap((timeout) -> findDelayed(hub, timeout))
@@ -142,6 +163,9 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 	private boolean save(String hub, StateCommit commit) {
 		List<MessageChange> missing = commit.missingFrom(this.processes.revision(hub, commit.save().id()));
+		if (this.processes.accepts(hub, commit.save())) {
+			checkRequired(hub, missing);
+		}
 		if (!this.processes.write(hub, commit.save())) {
 			return false;
 		}
@@ -159,6 +183,30 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 		return true;
 	}
 
+	synchronized void checkRequired(String hub, List<MessageChange> changes) {
+		for (MessageChange change : changes) {
+			if (change instanceof HandledMessage handled && handled.required() && entry(hub, handled) == null) {
+				throw new MissingMessageException(handled.id());
+			}
+		}
+	}
+
+	synchronized boolean isUnhandled(String hub, HandledMessage message) {
+		Entry entry = entry(hub, message);
+		return entry != null && entry.status != null;
+	}
+
+	private @Nullable Entry entry(String hub, HandledMessage message) {
+		Entry entry = entry(hub, message.id(), message.stamp());
+		String key = message.key();
+		return (entry != null && (key == null || key.equals(entry.message.key()))) ? entry : null;
+	}
+
+	private @Nullable Entry entry(String hub, long id, long stamp) {
+		Entry entry = entries(hub).get(id);
+		return (entry != null && (stamp == 0 || (entry.stamp == stamp && entry.status != null))) ? entry : null;
+	}
+
 	@Override
 	public synchronized Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
 		Map<String, Slice<StoredMessage>> queues = new HashMap<>();
@@ -174,11 +222,11 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	@Override
 	public synchronized void remove(String hub, List<HandledMessage> messages) {
 		for (HandledMessage message : messages) {
-			Entry entry = entries(hub).get(message.id());
+			Entry entry = entry(hub, message);
 			if (entry != null && message.keepKeyUntil() != null) {
 				entry.become(null, message.keepKeyUntil());
 			}
-			else {
+			else if (entry != null) {
 				entries(hub).remove(message.id());
 			}
 		}
@@ -186,11 +234,17 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
-		tryFail(hub, id, attempts, error, retryAt);
+		tryFail(hub, id, 0, attempts, error, retryAt);
 	}
 
-	synchronized boolean tryFail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
-		Entry entry = entries(hub).get(id);
+	@Override
+	public void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt) {
+		tryFail(hub, message.id(), message.stamp(), attempts, error, retryAt);
+	}
+
+	synchronized boolean tryFail(String hub, long id, long stamp, int attempts, String error,
+			@Nullable Instant retryAt) {
+		Entry entry = entry(hub, id, stamp);
 		if (entry != null && entry.status == MessageStatus.WAITING && entry.attempts < attempts) {
 			entry.become((retryAt != null) ? MessageStatus.DELAYED : MessageStatus.FAILED, retryAt);
 			entry.attempts = attempts;
@@ -294,7 +348,7 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 	}
 
 	private synchronized boolean complete(String hub, CompletedMessage message) {
-		if (find(hub, message.message().id()).isEmpty()
+		if (!isUnhandled(hub, message.message())
 				|| (message.epoch() != 0 && message.epoch() != this.processes.epoch(hub, message.processId()))) {
 			return false;
 		}
@@ -308,8 +362,16 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 			String error) {
 		Entry entry = entries(hub).get(id);
 		if (entry != null && entry.status == MessageStatus.WAITING) {
-			entries(hub).put(id, new Entry(id, message));
+			entries(hub).put(id, new Entry(id, ++this.lastStamp, message));
 			fail(hub, id, attempts, error, null);
+		}
+	}
+
+	@Override
+	public synchronized void replaceWithDeadLetter(String hub, StoredMessage replaced, NewMessage message, int attempts,
+			String error) {
+		if (entry(hub, replaced.id(), replaced.stamp()) != null) {
+			replaceWithDeadLetter(hub, replaced.id(), message, attempts, error);
 		}
 	}
 
@@ -369,7 +431,7 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 		Set<Long> admitted = new HashSet<>();
 		for (long id : ids) {
 			Entry entry = entries(hub).get(id);
-			if (entry != null && entry.status == MessageStatus.WAITING
+			if (entry != null && entry.status == MessageStatus.WAITING && RequestKeys.matches(entry.message.key())
 					&& cancellations.stream().noneMatch((each) -> each.covers(id, entry.message.key()))) {
 				entry.setKey(RequestKeys.toBegun(Objects.requireNonNull(entry.message.key()), id));
 				admitted.add(id);
@@ -507,9 +569,7 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 		private KeyPreview(String key, @Nullable Entry stored) {
 			this.key = key;
 			if (stored != null) {
-				Entry copy = new Entry(stored.id, stored.message);
-				copy.become(stored.status, stored.dueAt);
-				this.holder = copy;
+				this.holder = stored.copy();
 			}
 		}
 
@@ -517,7 +577,7 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 			Entry current = this.holder;
 			if (change instanceof NewMessage sent && this.key.equals(sent.key())
 					&& (current == null || InMemoryMessageStore.this.keyed.replacement(sent) != null)) {
-				this.holder = new Entry(0, sent);
+				this.holder = new Entry(0, 0, sent);
 			}
 			else if (change instanceof HandledMessage handled && current != null && current.id == handled.id()) {
 				current.become(null, handled.keepKeyUntil());
@@ -539,6 +599,8 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 		private final long id;
 
+		private final long stamp;
+
 		private NewMessage message;
 
 		/**
@@ -553,8 +615,9 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 
 		private @Nullable String error;
 
-		Entry(long id, NewMessage message) {
+		Entry(long id, long stamp, NewMessage message) {
 			this.id = id;
+			this.stamp = stamp;
 			this.message = message;
 			MessageStatus unhandled = (message.dueAt() != null) ? MessageStatus.DELAYED : MessageStatus.WAITING;
 			become(message.isCallReply() ? null : unhandled, message.dueAt());
@@ -571,7 +634,15 @@ final class InMemoryMessageStore implements WorkflowMessageStore {
 		}
 
 		StoredMessage stored() {
-			return new StoredMessage(this.id, this.message.key(), this.attempts, this.message.body());
+			return new StoredMessage(this.id, this.message.key(), this.attempts, this.message.body(), this.stamp);
+		}
+
+		Entry copy() {
+			Entry copy = new Entry(this.id, this.stamp, this.message);
+			copy.become(this.status, this.dueAt);
+			copy.attempts = this.attempts;
+			copy.error = this.error;
+			return copy;
 		}
 
 		String processId() {

@@ -22,6 +22,7 @@ import java.util.function.BiPredicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.store.EntryVersion;
 import io.processhub.store.JournalStore;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.MessageStore;
@@ -81,6 +82,27 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 	}
 
 	/**
+	 * Take a backup of the processes, durable messages and journals of a hub. Like a
+	 * database, the store assigns the ids of the discarded messages again after a
+	 * restore.
+	 * @param hub the id of the hub
+	 * @return an action that restores the backup, even while the hub is running
+	 */
+	public synchronized Runnable backUp(String hub) {
+		List<Entry> saved = entries(hub).values().stream().map(Entry::copy).toList();
+		Runnable restoreMessages = messageStore().backUp(hub);
+		Runnable restoreJournals = journalStore().backUp(hub);
+		return () -> {
+			synchronized (this) {
+				entries(hub).clear();
+				saved.forEach((entry) -> entries(hub).put(entry.id, entry.copy()));
+				restoreMessages.run();
+				restoreJournals.run();
+			}
+		};
+	}
+
+	/**
 	 * Return whether the store has neither processes nor messages for a hub.
 	 */
 	synchronized boolean isEmpty(String hub) {
@@ -131,7 +153,8 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 					&& (request.cause() == TakeCause.STARTED || entry.incarnation == request.incarnation()
 							|| (entry.epoch < request.epoch() && !entry.ended.contains(request.incarnation())));
 			StateSave copy = request.copy();
-			boolean late = copy != null && (missing || !copy.isIn(entry.epoch, entry.revision));
+			boolean late = copy != null && (missing ? !copy.isAheadOf(0, 0)
+					: !copy.isIn(entry.epoch, entry.revision) && !copy.isAheadOf(entry.epoch, entry.revision));
 			if (taken) {
 				boolean newEpoch = entry.epoch < request.epoch();
 				entry.revision = newEpoch ? -Math.abs(entry.revision) : entry.revision;
@@ -192,6 +215,18 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 	}
 
 	@Override
+	public synchronized Map<String, EntryVersion> versions(String hub, Collection<String> ids) {
+		Map<String, EntryVersion> versions = new HashMap<>();
+		for (String id : ids) {
+			Entry entry = entries(hub).get(id);
+			if (entry != null) {
+				versions.put(id, new EntryVersion(entry.status(), entry.epoch, entry.revision));
+			}
+		}
+		return versions;
+	}
+
+	@Override
 	public @Nullable StoreTransaction transaction() {
 		InMemoryTransaction transaction = InMemoryTransaction.open(this);
 		return (transaction != null && !transaction.isReadOnly()) ? transaction : null;
@@ -230,11 +265,21 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 	}
 
 	@Override
+	public synchronized List<RemoveRequest> removeAndConfirm(String hub, List<RemoveRequest> requests) {
+		remove(hub, requests);
+		return requests.stream().filter((request) -> {
+			Entry entry = entries(hub).get(request.id());
+			return entry != null && entry.removed && entry.incarnation == request.incarnation();
+		}).toList();
+	}
+
+	@Override
 	public synchronized List<Boolean> sleep(String hub, List<SleepRequest> requests) {
 		List<Boolean> asleep = new ArrayList<>();
 		for (SleepRequest request : requests) {
 			Entry entry = entries(hub).get(request.id());
-			boolean fits = entry != null && !entry.removed && entry.epoch == request.epoch();
+			boolean fits = entry != null && !entry.removed && entry.epoch == request.epoch()
+					&& entry.revision >= request.base();
 			if (entry != null && fits) {
 				entry.passivated = true;
 				entry.wakeAt = request.wakeAt();
@@ -454,7 +499,28 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 		}
 
 		private boolean accepts(StateSave save) {
-			return !this.removed && !this.passivated && this.epoch == save.epoch();
+			return !this.removed && !this.passivated && this.epoch == save.epoch() && this.revision >= save.base();
+		}
+
+		private EntryVersion.Status status() {
+			if (this.removed) {
+				return EntryVersion.Status.REMOVED;
+			}
+			return this.passivated ? EntryVersion.Status.PASSIVATED : EntryVersion.Status.RUNNING;
+		}
+
+		private Entry copy() {
+			Entry copy = new Entry(new TakeRequest(this.id, this.slot, this.incarnation, this.epoch, this.node,
+					this.spec, TakeCause.CONTINUED));
+			copy.revision = this.revision;
+			copy.state = this.state;
+			copy.passivated = this.passivated;
+			copy.wakeAt = this.wakeAt;
+			copy.removed = this.removed;
+			copy.removedAt = this.removedAt;
+			copy.changedAt = this.changedAt;
+			copy.ended.addAll(this.ended);
+			return copy;
 		}
 
 		private boolean save(StateSave save, Instant now) {

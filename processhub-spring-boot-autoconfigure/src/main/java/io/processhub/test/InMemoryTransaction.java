@@ -14,6 +14,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 import io.processhub.store.CompletedMessage;
+import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
@@ -68,10 +69,27 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 
 	@Override
 	public boolean saveWithMessages(String hub, StateCommit commit) {
-		this.save = () -> this.store.messages().save(hub, List.of(commit));
 		this.hub = hub;
 		this.changes = commit.missingFrom(this.store.revision(hub, commit.save().id()));
-		return this.store.accepts(hub, commit.save());
+		boolean accepted = this.store.accepts(hub, commit.save());
+		if (accepted) {
+			this.store.messageStore().checkRequired(hub, this.changes);
+		}
+		this.save = () -> this.store.messages().save(hub, List.of(withoutRequirements(commit)));
+		return accepted;
+	}
+
+	/**
+	 * Return a commit that can still be applied after the transaction has committed. This
+	 * transaction has no locks, so a handled message may be deleted in the meantime.
+	 */
+	private static StateCommit withoutRequirements(StateCommit commit) {
+		return new StateCommit(commit.save(),
+				commit.changes()
+					.stream()
+					.map((each) -> (each.change() instanceof HandledMessage handled)
+							? new StateCommit.Change(each.revision(), handled.withRequired(false)) : each)
+					.toList());
 	}
 
 	@Override
@@ -82,7 +100,7 @@ final class InMemoryTransaction implements StoreTransaction, MessageTransaction 
 	@Override
 	public @Nullable CompletionStage<Boolean> complete(String hub, CompletedMessage message) {
 		InMemoryMessageStore messages = this.store.messageStore();
-		if (messages.find(hub, message.message().id()).isEmpty()) {
+		if (!messages.isUnhandled(hub, message.message())) {
 			return null;
 		}
 		return part(hub, List.of(message.message()), () -> messages.complete(hub, List.of(message))).end();

@@ -31,6 +31,7 @@ import io.processhub.store.HandledMessage;
 import io.processhub.store.ListedProcess;
 import io.processhub.store.MessageStore;
 import io.processhub.store.MessageStore.Slice;
+import io.processhub.store.MissingMessageException;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.QueueRead;
@@ -50,6 +51,7 @@ import io.processhub.store.WorkflowMessageStore;
 import io.processhub.store.WorkflowProcessStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -386,6 +388,59 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		workflows.forgetKeys(this.hub, List.of("a"));
 		add(keyed("k", "new"));
 		assertThat(texts(waiting("a"))).containsExactly("new");
+	}
+
+	@Test
+	void messageThatHasOnlyTheIdOfAHandledOneIsLeftAlone() {
+		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		takeUnder(10, "a");
+		add(message("a", "new"), message("a", "old"));
+		StoredMessage stored = waiting("a").get(0);
+		StoredMessage lost = new StoredMessage(stored.id(), null, 0, bytes("old"), waiting("a").get(1).stamp());
+		assumeSupported(workflows, stored.stamp() != 0, "stamps");
+		assertThat(workflows.find(this.hub, stored.id())).map(StoredMessage::stamp).contains(stored.stamp());
+		for (HandledMessage removal : List.of(HandledMessage.of(lost, null), HandledMessage.of(lost, NOW))) {
+			workflows.remove(this.hub, List.of(removal));
+			assertThat(workflows.complete(this.hub, List.of(new CompletedMessage(removal, message("b", "x"), "a", 0))))
+				.containsExactly(false);
+			assertThat(workflows.complete(this.hub, List.of(new CompletedMessage(removal, message("b", "x"), "a", 10))))
+				.containsExactly(false);
+		}
+		workflows.save(this.hub, List.of(commit(10, 1, new Change(1, HandledMessage.of(lost, null)),
+				new Change(1, HandledMessage.ofKey(stored.id(), "cancelled")))));
+		workflows.fail(this.hub, lost, 1, "error", null);
+		workflows.replaceWithDeadLetter(this.hub, lost, message("b", "dead"), 1, "error");
+		assertThat(workflows.beginRequests(this.hub, List.of(stored.id()))).isEmpty();
+		assertThat(texts(waiting("a"))).containsExactly("new", "old");
+		assertThat(waiting("b")).isEmpty();
+		workflows.fail(this.hub, waiting("a").get(1), 1, "error", null);
+		workflows.remove(this.hub, List.of(HandledMessage.of(stored, null)));
+		assertThat(waiting("a")).isEmpty();
+	}
+
+	@Test
+	void commitNeedsItsBaseAndItsRequiredMessages() {
+		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
+		takeUnder(10, "a");
+		add(message("a", "present"), message("a", "lost"));
+		List<StoredMessage> read = waiting("a");
+		assumeSupported(workflows, read.get(0).stamp() != 0, "stamps");
+		workflows.drop(this.hub, read.get(1).id());
+		Change present = new Change(1, HandledMessage.of(read.get(0), NOW).withRequired(true));
+		Change lost = new Change(1, HandledMessage.of(read.get(1), null).withRequired(true));
+		Change sent = new Change(1, message("b", "sent"));
+		assertThatExceptionOfType(MissingMessageException.class)
+			.isThrownBy(() -> workflows.save(this.hub, List.of(commit(10, 1, present, lost, sent))));
+		StateSave ahead = new StateSave("a", 10, 2, StoredState.NONE, 1);
+		assertThat(workflows.save(this.hub, List.of(new StateCommit(ahead, List.of(present, sent)))))
+			.containsExactly(false);
+		assertThat(store().state(this.hub, "a").state()).isNull();
+		assertThat(texts(waiting("a"))).containsExactly("present");
+		for (int attempt = 0; attempt < 2; attempt++) {
+			assertThat(workflows.save(this.hub, List.of(commit(10, 1, present, sent)))).containsExactly(true);
+		}
+		assertThat(waiting("a")).isEmpty();
+		assertThat(texts(waiting("b"))).containsExactly("sent");
 	}
 
 	@Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.processhub.directory.Slots;
+import io.processhub.store.EntryVersion;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
@@ -31,6 +32,7 @@ import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * What every {@link ProcessStore} must do. Extend this class to test your own.
@@ -119,6 +121,50 @@ public abstract class ProcessStoreContract {
 		save(10, 2, "b");
 		save(10, 1, "a");
 		assertThat(text(take(1, 20))).isEqualTo("b");
+	}
+
+	@Test
+	void saveDoesNotOverwriteAnEntryThatLacksItsBase() {
+		take(1, 10);
+		save(10, 1, "a");
+		assumeVersions();
+		assertThat(store().save(HUB, List.of(new StateSave(this.id, 10, 3, state("c"), 2)))).containsExactly(false);
+		assertThat(store().versions(HUB, List.of(this.id, "missing")))
+			.isEqualTo(Map.of(this.id, new EntryVersion(EntryVersion.Status.RUNNING, 10, 1)));
+		StateSave next = new StateSave(this.id, 10, 2, state("b"), 1);
+		assertThat(store().save(HUB, List.of(next))).containsExactly(true);
+		assertThat(store().save(HUB, List.of(next))).as("a retry").containsExactly(true);
+		assertThat(text(take(1, 20))).isEqualTo("b");
+	}
+
+	@Test
+	void passivationAndBackupCopyNeedTheirBase() {
+		take(1, 10);
+		save(10, 1, "a");
+		assumeVersions();
+		assertThat(store().sleep(HUB, List.of(new SleepRequest(this.id, 10, null, 2)))).containsExactly(false);
+		assertThat(text(takeWithCopy(20, new StateSave(this.id, 10, 3, state("c"), 2)))).isEqualTo("a");
+		assertThat(text(takeWithCopy(30, new StateSave(this.id, 25, 3, state("c"), 1)))).isEqualTo("a");
+		assertThat(text(takeWithCopy(40, new StateSave(this.id, 10, 3, state("c"), 1)))).isEqualTo("c");
+	}
+
+	@Test
+	void removalIsConfirmedOnlyIfItLeavesATombstone() {
+		take(1, 10);
+		assumeVersions();
+		RemoveRequest existing = new RemoveRequest(this.id, 1, 0, 0);
+		assertThat(store().removeAndConfirm(HUB, List.of(existing, new RemoveRequest("missing", 1, 0, 0))))
+			.containsExactly(existing);
+	}
+
+	@Test
+	void versionHasTheStatusOfAnEntry() {
+		take(1, 10);
+		assertThat(version().isRunningUnder(10)).isTrue();
+		store().sleep(HUB, List.of(new SleepRequest(this.id, 10, null)));
+		assertThat(version().status()).isEqualTo(EntryVersion.Status.PASSIVATED);
+		remove(1, 0);
+		assertThat(version().status()).isEqualTo(EntryVersion.Status.REMOVED);
 	}
 
 	@Test
@@ -491,6 +537,24 @@ public abstract class ProcessStoreContract {
 
 	private static TakeRequest request(String id, long incarnation, long epoch, TakeCause cause) {
 		return new TakeRequest(id, 7, incarnation, epoch, "node", bytes("{}"), cause);
+	}
+
+	/**
+	 * Skip the test for a custom store that never loses a commit, and therefore reports
+	 * no revisions.
+	 */
+	private void assumeVersions() {
+		assumeTrue(version().revision() != Long.MAX_VALUE, "The store does not implement the optional versions");
+	}
+
+	private EntryVersion version() {
+		return store().versions(HUB, List.of(this.id)).get(this.id);
+	}
+
+	private TakeResult takeWithCopy(long epoch, StateSave copy) {
+		return store()
+			.take(HUB, List.of(new TakeRequest(this.id, 7, 1, epoch, "node", bytes("{}"), TakeCause.CONTINUED, copy)))
+			.get(0);
 	}
 
 	private TakeResult take(long incarnation, long epoch) {

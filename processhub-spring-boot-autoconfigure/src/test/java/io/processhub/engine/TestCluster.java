@@ -30,6 +30,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.test.util.ReflectionTestUtils;
 
 import io.processhub.HubFuture;
@@ -55,6 +56,7 @@ import io.processhub.propagation.Propagation;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.store.EntryRefusedException;
+import io.processhub.store.EntryVersion;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.MessageStore;
 import io.processhub.store.RemoveRequest;
@@ -401,10 +403,20 @@ final class TestCluster {
 
 		@Override
 		public synchronized Map<String, Long> runningEpochs(String hub, Collection<String> ids) {
+			beforeEpochs(ids);
+			return super.runningEpochs(hub, ids);
+		}
+
+		@Override
+		public synchronized Map<String, EntryVersion> versions(String hub, Collection<String> ids) {
+			beforeEpochs(ids);
+			return super.versions(hub, ids);
+		}
+
+		private void beforeEpochs(Collection<String> ids) {
 			reach();
 			TestCluster.this.confirmed.add(List.copyOf(ids));
 			TestCluster.this.beforeEpochQuery.run();
-			return super.runningEpochs(hub, ids);
 		}
 
 		@Override

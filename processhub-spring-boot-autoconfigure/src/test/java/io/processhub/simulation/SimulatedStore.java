@@ -31,9 +31,11 @@ import io.processhub.directory.Slots;
 import io.processhub.engine.messages.LostRunsException;
 import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
+import io.processhub.store.EntryVersion;
 import io.processhub.store.JournalStore;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageStore;
+import io.processhub.store.MissingMessageException;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.QueueRead;
@@ -160,6 +162,11 @@ class SimulatedStore extends InMemoryProcessStore {
 	@Override
 	public Map<String, Long> runningEpochs(String hub, Collection<String> ids) {
 		return maybe(() -> super.runningEpochs(hub, ids));
+	}
+
+	@Override
+	public Map<String, EntryVersion> versions(String hub, Collection<String> ids) {
+		return maybe(() -> super.versions(hub, ids));
 	}
 
 	@Override
@@ -290,7 +297,14 @@ class SimulatedStore extends InMemoryProcessStore {
 
 	private List<Boolean> maybeLate(Supplier<List<Boolean>> commit) {
 		if (this.random.chance(this.failures)) {
-			this.world.at(this.random.between(0, 8_000_000), commit::get);
+			this.world.at(this.random.between(0, 8_000_000), () -> {
+				try {
+					commit.get();
+				}
+				catch (MissingMessageException ex) {
+					// The node has stopped waiting for the result
+				}
+			});
 			throw new IllegalStateException("The commit is still on its way");
 		}
 		return maybe(commit);

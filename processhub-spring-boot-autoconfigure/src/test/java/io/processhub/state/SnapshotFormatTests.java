@@ -88,12 +88,12 @@ class SnapshotFormatTests {
 
 	@Test
 	void outageCopy() {
-		byte[] bytes = SnapshotFormat.writeOutageCopy(COMPLETE, 4, 9);
+		byte[] bytes = SnapshotFormat.writeOutageCopy(COMPLETE, 4, 9, 7);
 		assertThat(HexFormat.of().formatHex(bytes))
 			.isEqualTo("b304090139b12b0107010201020000000001017205000000ffffffffffff"
-					+ "ffffff0100010101ffffffffffffffffff010500010ab203077b2261223a317d");
+					+ "ffffff0100010101ffffffffffffffffff010500010ab203077b2261223a317d07");
 		assertThat(SnapshotFormat.readOutageCopy("p", bytes)).usingRecursiveComparison()
-			.isEqualTo(new StateSave("p", 4, 9, SnapshotFormat.toColumns(COMPLETE)));
+			.isEqualTo(new StateSave("p", 4, 9, SnapshotFormat.toColumns(COMPLETE), 7));
 		assertThat(SnapshotFormat.readOutageCopy("p", SnapshotFormat.write(COMPLETE))).isNull();
 	}
 

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
@@ -43,6 +44,10 @@ public final class StoreAccess {
 
 	private final InDoubtCommits commits = new InDoubtCommits();
 
+	private final AcknowledgedSaves saves = new AcknowledgedSaves();
+
+	private final AtomicLong failures = new AtomicLong();
+
 	private final StoreLag lag;
 
 	private final BatchSplitter splitter;
@@ -61,6 +66,18 @@ public final class StoreAccess {
 
 	public InDoubtCommits commits() {
 		return this.commits;
+	}
+
+	public AcknowledgedSaves saves() {
+		return this.saves;
+	}
+
+	/**
+	 * Return the number of requests that have failed for another reason than one of their
+	 * entries.
+	 */
+	public long failures() {
+		return this.failures.get();
 	}
 
 	public boolean isPresent() {
@@ -92,6 +109,10 @@ public final class StoreAccess {
 		}
 		catch (EntryRefusedException | EntryLockedException ex) {
 			end = (ex instanceof EntryLockedException) ? this.lag::locked : this.lag::succeeded;
+			throw ex;
+		}
+		catch (RuntimeException ex) {
+			this.failures.incrementAndGet();
 			throw ex;
 		}
 		finally {

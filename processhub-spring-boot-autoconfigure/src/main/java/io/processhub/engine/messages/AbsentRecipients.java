@@ -196,7 +196,7 @@ public final class AbsentRecipients {
 				heads.put(id, Head.OUTCOME);
 			}
 			else {
-				discards.put(id, () -> this.messages.discard(hub, first.id(), outcome));
+				discards.put(id, () -> this.messages.discard(hub, first, outcome));
 				heads.put(id, Head.ORPHANED);
 			}
 		}));

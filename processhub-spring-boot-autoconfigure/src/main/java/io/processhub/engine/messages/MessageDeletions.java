@@ -35,9 +35,9 @@ import io.processhub.wire.WireWriter;
  * also verifies that the messages that stay in its memory for several seconds still
  * exist.
  * <p>
- * A deletion applies only to the copy in memory. If the store returns the id again, for
- * example after a restore from a backup, the message is delivered once its tombstone has
- * expired.
+ * A deletion applies only to the copy in memory. If the store returns the id again after
+ * it has lost commits, the message is delivered once that loss has been noticed or the
+ * tombstone has expired.
  */
 public final class MessageDeletions {
 
@@ -94,7 +94,10 @@ public final class MessageDeletions {
 		Entry entry = this.tracked.computeIfAbsent(id, (key) -> new Entry());
 		entry.references++;
 		expireTombstones();
-		entry.deleted |= this.tombstones.containsKey(id);
+		if (this.tombstones.containsKey(id)) {
+			entry.deleted = true;
+			entry.announced = true;
+		}
 		scheduleVerification();
 	}
 
@@ -105,6 +108,34 @@ public final class MessageDeletions {
 	public synchronized boolean isDeleted(long id) {
 		Entry entry = this.tracked.get(id);
 		return entry != null && entry.deleted;
+	}
+
+	/**
+	 * Return whether a message in memory has been deleted on purpose. A message that is
+	 * merely missing may have been lost by the database.
+	 */
+	public synchronized boolean isAnnounced(long id) {
+		Entry entry = this.tracked.get(id);
+		return entry != null && entry.announced;
+	}
+
+	/**
+	 * Record that an open transaction of this node has deleted a message. That
+	 * transaction may belong to the handler of the message.
+	 */
+	synchronized void expect(long id) {
+		Entry entry = this.tracked.get(id);
+		if (entry != null) {
+			entry.announced = true;
+		}
+	}
+
+	/**
+	 * Forget the deleted ids, because the database has lost commits and may assign these
+	 * ids again.
+	 */
+	public synchronized void clearTombstones() {
+		this.tombstones.clear();
 	}
 
 	/**
@@ -135,12 +166,25 @@ public final class MessageDeletions {
 		synchronized (this) {
 			for (Long id : ids) {
 				this.tombstones.putIfAbsent(id, this.context.now());
+				expect(id);
+			}
+			expireTombstones();
+		}
+		onMissing(ids);
+	}
+
+	/**
+	 * Mark the copies in memory as deleted. A message that is only found missing gets no
+	 * tombstone, because the database may have lost it, and may assign its id again.
+	 */
+	private void onMissing(Collection<Long> ids) {
+		synchronized (this) {
+			for (Long id : ids) {
 				Entry entry = this.tracked.get(id);
 				if (entry != null) {
 					entry.deleted = true;
 				}
 			}
-			expireTombstones();
 		}
 		Set<Long> deleted = new LinkedHashSet<>(ids);
 		this.listeners.forEach((listener) -> listener.accept(deleted));
@@ -169,7 +213,7 @@ public final class MessageDeletions {
 		return this.table.query((store, hub) -> this.table.workflows().findExisting(hub, ids))
 			// The next round repeats a failed query
 			.exceptionally((failure) -> Set.copyOf(ids))
-			.thenAccept((existing) -> onDeleted(ids.stream().filter((id) -> !existing.contains(id)).toList()));
+			.thenAccept((existing) -> onMissing(ids.stream().filter((id) -> !existing.contains(id)).toList()));
 	}
 
 	/**
@@ -195,6 +239,8 @@ public final class MessageDeletions {
 		private boolean seen;
 
 		private boolean deleted;
+
+		private boolean announced;
 
 	}
 

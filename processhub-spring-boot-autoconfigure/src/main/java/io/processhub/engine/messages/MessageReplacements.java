@@ -39,7 +39,7 @@ public final class MessageReplacements {
 
 	Pending prepare(NewMessage message) {
 		Assert.isTrue(message.key() != null, "SendOptions.replacing() needs a key");
-		Pending pending = new Pending(this.currentTask.get(), ConcurrentHashMap.newKeySet());
+		Pending pending = new Pending(this.currentTask.get(), ConcurrentHashMap.newKeySet(), this.messages.deletions());
 		this.messages.table().workflows().prepareReplacement(message, pending);
 		return pending;
 	}
@@ -58,7 +58,7 @@ public final class MessageReplacements {
 				: commit);
 	}
 
-	record Pending(@Nullable Long sendingTask, Set<Long> deleted) implements Replacement {
+	record Pending(@Nullable Long sendingTask, Set<Long> deleted, MessageDeletions deletions) implements Replacement {
 
 		@Override
 		public boolean spares(long id) {
@@ -68,6 +68,7 @@ public final class MessageReplacements {
 		@Override
 		public void onDeleted(long id) {
 			this.deleted.add(id);
+			this.deletions.expect(id);
 		}
 
 	}

@@ -16,6 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
@@ -67,7 +70,15 @@ public final class MessageResults {
 
 	private final WorkflowMessages messages;
 
-	public MessageResults(HubContext context, WorkflowMessages messages, MessageWriter writer, HubMonitor monitor) {
+	/**
+	 * Tests whether the instance with a process id and an epoch is ahead of its row.
+	 * Blocks.
+	 */
+	private final BiPredicate<String, Long> aheadOfRow;
+
+	public MessageResults(HubContext context, WorkflowMessages messages, MessageWriter writer, HubMonitor monitor,
+			BiPredicate<String, Long> aheadOfRow) {
+		this.aheadOfRow = aheadOfRow;
 		this.context = context;
 		this.messages = messages;
 		this.table = messages.table();
@@ -103,8 +114,8 @@ public final class MessageResults {
 			return delivery.message.whenRedeliverable().thenApply((ready) -> false);
 		}
 		if (result == Result.UNCLAIMED) {
-			return this.table.changeWithRetries(
-					(store, hub) -> this.messages.discard(hub, delivery.message.id(), delivery.message.document()));
+			return changeUnlessStale(delivery.message,
+					(store, hub) -> this.messages.discard(hub, delivery.message.stored(), delivery.message.document()));
 		}
 		this.monitor.durableMessageHandled();
 		if (result == Result.COMMITTED) {
@@ -227,13 +238,29 @@ public final class MessageResults {
 		List<NewMessage> ofRecipient = journals.failureForRecipient(message, error);
 		List<NewMessage> entries = new ArrayList<>(ofRecipient);
 		entries.addAll(journals.failureForRequester(message, error));
-		return this.table.changeWithRetries((store, hub) -> {
+		return changeUnlessStale(message, (store, hub) -> {
 			if (reported == null || !reportFailure(hub, reported, ofRecipient)) {
 				MessageTable.writeError(text, error.getClass().getName(), entries.isEmpty()
-						? (stored) -> store.fail(hub, message.id(), attempts, stored, retryAt)
-						: (stored) -> journals.store().fail(hub, message.id(), attempts, stored, retryAt, entries));
+						? (stored) -> store.fail(hub, message.stored(), attempts, stored, retryAt)
+						: (stored) -> journals.store().fail(hub, message.stored(), attempts, stored, retryAt, entries));
 			}
 		});
+	}
+
+	/**
+	 * Store a result that no save of the recipient covers, unless the recipient has
+	 * derived that result from changes that the database has lost.
+	 * @return a stage of whether the result has been stored
+	 */
+	private CompletionStage<Boolean> changeUnlessStale(ReceivedMessage message,
+			BiConsumer<MessageStore, String> change) {
+		AtomicBoolean stale = new AtomicBoolean();
+		return this.table.changeWithRetries((store, hub) -> {
+			stale.set(message.storeEpoch() != 0 && this.aheadOfRow.test(message.processId(), message.storeEpoch()));
+			if (!stale.get()) {
+				change.accept(store, hub);
+			}
+		}).thenApply((done) -> !stale.get());
 	}
 
 	/**

@@ -33,6 +33,7 @@ import io.processhub.state.SnapshotFormat;
 import io.processhub.state.WaitingRequest;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.DurableMessage;
 import io.processhub.time.Backoff;
 
@@ -223,27 +224,29 @@ public final class ParkedRequests {
 			// The snapshot must be read after the page, or it could lack a new request
 			Map<String, Set<String>> waiting = new HashMap<>();
 			for (MessageInfo row : page) {
-				this.messages.find(this.hub, row.id())
-					.filter(MessageDocument::request)
-					.ifPresent((request) -> check(row, request,
-							waiting.computeIfAbsent(request.header().recipient(), this::waitingFor)));
+				this.table.workflows()
+					.find(this.hub, row.id())
+					.ifPresent((message) -> this.messages.parse(message)
+						.filter((request) -> request.request() && queueOf(request.header().recipient()).equals(queue))
+						.ifPresent((request) -> check(message, request,
+								waiting.computeIfAbsent(request.header().recipient(), this::waitingFor))));
 				after = row.id();
 			}
 		}
 		while (page.size() == PAGE);
 	}
 
-	private void check(MessageInfo row, MessageDocument request, Set<String> waiting) {
+	private void check(StoredMessage row, MessageDocument request, Set<String> waiting) {
 		if (waiting.contains(request.header().id())) {
 			this.table.workflows()
-				.fail(this.hub, row.id(), row.attempts() + 1, "The recipient has not completed yet",
+				.fail(this.hub, row, row.attempts() + 1, "The recipient has not completed yet",
 						nextCheck(row.attempts() + 1));
 			return;
 		}
 		MessageDocument failure = request.toOutcome(WorkflowHeader.Kind.FAILURE, WorkflowHeader.Result
 			.unknown("Process '%s' was deleted before it completed".formatted(request.header().recipient())));
 		this.messages.replace(this.hub,
-				List.of(WorkflowMessages.replacement(row.id(), this.messages.createOutcome(failure, true))));
+				List.of(WorkflowMessages.replacement(row, this.messages.createOutcome(failure, true))));
 	}
 
 	/**

@@ -83,6 +83,17 @@ public final class ReceivedMessage implements DurableMessage {
 		return this.processId;
 	}
 
+	StoredMessage stored() {
+		return this.stored;
+	}
+
+	/**
+	 * Return the epoch under which the recipient took its row, or 0 if it has no row.
+	 */
+	long storeEpoch() {
+		return this.storeEpoch;
+	}
+
 	public long id() {
 		return this.stored.id();
 	}
@@ -184,7 +195,7 @@ public final class ReceivedMessage implements DurableMessage {
 	public HandledMessage removal() {
 		MessageTable table = this.messages.table();
 		// A request is committed with the state of its sender, and is never sent twice
-		return new HandledMessage(id(),
+		return HandledMessage.of(this.stored,
 				(senderKey() != null && !isRequest()) ? table.now().plus(table.policy().keepKeys()) : null);
 	}
 

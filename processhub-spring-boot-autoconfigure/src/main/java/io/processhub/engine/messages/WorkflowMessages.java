@@ -31,6 +31,7 @@ import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.RequestKeys;
 import io.processhub.store.StateCommit;
+import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.definition.TaskType;
 
@@ -168,12 +169,14 @@ public final class WorkflowMessages {
 	 * @return whether there was such a message
 	 */
 	public boolean drop(MessageStore store, String hub, long id, boolean recipientStays) {
-		NewMessage outcome = this.table.supportsWorkflows()
-				? find(hub, id).filter((document) -> recipientStays || document.request() || document.watchdog())
-					.map(this::outcomeOfDeletion)
-					.orElse(null)
-				: null;
-		return (outcome != null) ? replace(hub, List.of(replacement(id, outcome))).get(0) : store.drop(hub, id);
+		Optional<StoredMessage> found = this.table.supportsWorkflows() ? this.table.workflows().find(hub, id)
+				: Optional.empty();
+		return found
+			.flatMap((message) -> parse(message)
+				.filter((document) -> recipientStays || document.request() || document.watchdog())
+				.map(this::outcomeOfDeletion)
+				.map((outcome) -> replace(hub, List.of(replacement(message, outcome))).get(0)))
+			.orElseGet(() -> store.drop(hub, id));
 	}
 
 	/**
@@ -199,9 +202,11 @@ public final class WorkflowMessages {
 	 * Read a message, unless it is damaged. Blocks.
 	 */
 	Optional<MessageDocument> find(String hub, long id) {
-		return this.table.workflows()
-			.find(hub, id)
-			.flatMap((message) -> this.table.serializer().tryParse(message.body()));
+		return this.table.workflows().find(hub, id).flatMap(this::parse);
+	}
+
+	Optional<MessageDocument> parse(StoredMessage message) {
+		return this.table.serializer().tryParse(message.body());
 	}
 
 	private @Nullable NewMessage outcomeOfDeletion(MessageDocument deleted) {
@@ -225,15 +230,16 @@ public final class WorkflowMessages {
 	 * Remove an outcome that no handler has claimed. A watchdog is passed on to the
 	 * requester, and a failed request becomes a dead letter. Blocks.
 	 */
-	void discard(String hub, long id, MessageDocument outcome) {
+	void discard(String hub, StoredMessage message, MessageDocument outcome) {
+		long id = message.id();
 		WorkflowHeader header = outcome.header();
 		OutcomeType type = OutcomeType.of(outcome);
 		if (type == OutcomeType.WATCHDOG && !parked().isWaiting(outcome)) {
-			replace(hub, List.of(replacement(id, failureOf(outcome))));
+			replace(hub, List.of(replacement(message, failureOf(outcome))));
 			return;
 		}
 		if (type != OutcomeType.FAILED) {
-			this.table.workflows().drop(hub, id);
+			this.table.workflows().remove(hub, List.of(HandledMessage.of(message, null)));
 			return;
 		}
 		WorkflowHeader.Result failure = Objects.requireNonNull(header.result());
@@ -246,15 +252,15 @@ public final class WorkflowMessages {
 		String exception = failure.types().isEmpty() ? LostRunsException.class.getName() : failure.types().get(0);
 		int attempts = Math.max(1, failure.attempts());
 		MessageTable.writeError(outcome.errorText().orElseGet(failure.toFailure()::toString), exception,
-				(error) -> this.table.workflows().replaceWithDeadLetter(hub, id, request, attempts, error));
+				(error) -> this.table.workflows().replaceWithDeadLetter(hub, message, request, attempts, error));
 		this.warnings.warn(
 				() -> "The request %s to %s of hub '%s' has failed, and is kept as the dead letter %d because its requester '%s' has been stopped or has no @OnFailure method: %s"
 					.formatted(request.name(), TaskType.describe(header.recipient()), hub, id, header.requester(),
 							failure.toFailure()));
 	}
 
-	static CompletedMessage replacement(long id, NewMessage next) {
-		return new CompletedMessage(new HandledMessage(id, null), next, "", 0);
+	static CompletedMessage replacement(StoredMessage message, NewMessage next) {
+		return new CompletedMessage(HandledMessage.of(message, null), next, "", 0);
 	}
 
 	/**

@@ -257,7 +257,19 @@ public enum MessageKind {
 	 * Requests that a process on the receiver be restarted with its current spec; the
 	 * reply has the outcome.
 	 */
-	RESTART;
+	RESTART,
+
+	/**
+	 * Notifies the receiver that the database has lost commits, so that the receiver
+	 * compares its processes with their rows.
+	 */
+	COMMITS_LOST,
+
+	/**
+	 * Asks which of the given processes the receiver has removed from the store; the
+	 * reply has their ids.
+	 */
+	FIND_REMOVED;
 
 	private static final MessageKind[] KINDS = values();
 

@@ -46,13 +46,15 @@ import io.processhub.supervisor.definition.ProcessType;
  * <li>An isolated node starts or activates processes, and ends before the network
  * partition heals. These processes are started again.</li>
  * <li>A node ends while it is stopping a process, after writing the tombstone to the
- * directory but before removing the row. The tombstone prevents a restart.</li>
+ * directory but before removing the row. The tombstone prevents a restart, unless the
+ * {@linkplain ReturnedRows row has returned}.</li>
  * </ul>
  * The nodes that can run a type divide the directory slots among themselves. Each node
  * scans the running rows of its slots shortly after nodes have joined or left. It repeats
  * the scan at growing intervals, because a node on the other side of a partition can end
  * unnoticed at any time. For the same reason, each scan also looks for
- * {@link SupersededInstances}.
+ * {@link SupersededInstances}. The intervals also begin anew after a failed request,
+ * because a standby that lacks some commits may have replaced the database.
  */
 public final class OrphanedRowRecovery {
 
@@ -93,11 +95,15 @@ public final class OrphanedRowRecovery {
 
 	private final TombstonedRows tombstoned;
 
+	private final ReturnedRows returned;
+
 	private final RateLimitedLog warnings;
 
 	private Duration interval = FIRST_INTERVAL;
 
 	private long nextScan;
+
+	private long knownFailures;
 
 	/**
 	 * Whether the last scan is still running or has failed.
@@ -108,7 +114,8 @@ public final class OrphanedRowRecovery {
 
 	public OrphanedRowRecovery(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes,
 			NodeReadiness readiness, ReconcileTrigger trigger, StoreRequests store, DirectoryRestorer restorer,
-			DirectoryClient directory, SupersededInstances superseded) {
+			DirectoryClient directory, SupersededInstances superseded, ReturnedRows returned) {
+		this.returned = returned;
 		this.context = context;
 		this.registry = registry;
 		this.synchronizer = synchronizer;
@@ -140,7 +147,10 @@ public final class OrphanedRowRecovery {
 		}
 	}
 
-	private synchronized void resetInterval() {
+	/**
+	 * Scan soon, and let the intervals grow again from there.
+	 */
+	public synchronized void resetInterval() {
 		this.interval = FIRST_INTERVAL;
 		this.nextScan = this.context.now();
 	}
@@ -183,9 +193,11 @@ public final class OrphanedRowRecovery {
 	}
 
 	private synchronized boolean beginScanIfDue(Set<Integer> slots) {
-		if (this.unfinished || !this.share.containsAll(slots)) {
+		long failures = this.store.failures();
+		if (this.unfinished || !this.share.containsAll(slots) || failures != this.knownFailures) {
 			resetInterval();
 		}
+		this.knownFailures = failures;
 		this.share = slots;
 		if (this.context.now() - this.nextScan < 0) {
 			return false;
@@ -302,7 +314,7 @@ public final class OrphanedRowRecovery {
 				.formatted(this.context.hubId(), orphans.size() - stopped.size()));
 			this.trigger.sweep(orphans.stream().map((orphan) -> Slots.of(orphan.id())).toList());
 		}
-		return this.tombstoned.retire(stopped).thenApply((retired) -> null);
+		return this.returned.resume(stopped).thenCompose(this.tombstoned::retire).thenApply((retired) -> null);
 	}
 
 }

@@ -140,7 +140,11 @@ public final class PassivatedProcesses {
 	}
 
 	private List<String> passivate(ProcessStore store, List<SleepRequest> requests) {
-		List<Boolean> passivated = store.sleep(this.context.hubId(), requests);
+		List<Boolean> passivated = store.sleep(this.context.hubId(),
+				requests.stream()
+					.map((each) -> new SleepRequest(each.id(), each.epoch(), each.wakeAt(),
+							this.store.saves().base(each.id(), each.epoch())))
+					.toList());
 		return IntStream.range(0, requests.size())
 			.filter(passivated::get)
 			.mapToObj((i) -> requests.get(i).id())

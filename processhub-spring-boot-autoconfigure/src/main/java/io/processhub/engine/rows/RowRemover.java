@@ -7,9 +7,11 @@ package io.processhub.engine.rows;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,6 +36,8 @@ import io.processhub.store.StoredProcess;
  */
 final class RowRemover implements RowForwarder.Write {
 
+	private static final int MAX_REMEMBERED = 10_000;
+
 	private final HubContext context;
 
 	private final NodeReadiness readiness;
@@ -51,6 +55,11 @@ final class RowRemover implements RowForwarder.Write {
 	 * The removals that wait for a retry because their projections have failed.
 	 */
 	private final Set<RemoveRequest> retries = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * The most recent removals that have left a tombstone in the store, oldest first.
+	 */
+	private final SequencedSet<Incarnation> acknowledged = new LinkedHashSet<>();
 
 	RowRemover(HubContext context, NodeReadiness readiness, StoreRequests requests, ProjectedRows projected) {
 		this.context = context;
@@ -159,10 +168,25 @@ final class RowRemover implements RowForwarder.Write {
 
 	private CompletionStage<?> removeRows(List<RemoveRequest> processes) {
 		return this.requests.retry(RequestKind.WRITE, processes, (store, some) -> {
-			store.remove(this.context.hubId(), some);
+			remember(store.removeAndConfirm(this.context.hubId(), some));
 			this.projected.listener().afterRemoval(idsOf(some));
 			return List.of();
 		}, Long.MAX_VALUE, this::removalsEnded);
+	}
+
+	private synchronized void remember(List<RemoveRequest> removed) {
+		removed.forEach((request) -> this.acknowledged.add(new Incarnation(request.id(), request.incarnation())));
+		while (this.acknowledged.size() > MAX_REMEMBERED) {
+			this.acknowledged.removeFirst();
+		}
+	}
+
+	/**
+	 * Return whether the store has recently acknowledged the removal of a row to this
+	 * node.
+	 */
+	synchronized boolean hasRemoved(Incarnation process) {
+		return this.acknowledged.contains(process);
 	}
 
 	private void removalsEnded(List<RemoveRequest> processes) {
@@ -178,6 +202,9 @@ final class RowRemover implements RowForwarder.Write {
 		if (this.removals.containsKey(id)) {
 			throw new EntryLockedException("The row of process '%s' is being removed".formatted(id), null);
 		}
+	}
+
+	record Incarnation(String id, long number) {
 	}
 
 }

@@ -20,6 +20,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessUnavailableException;
+import io.processhub.engine.database.AcknowledgedSaves;
 import io.processhub.engine.database.BatchPart;
 import io.processhub.engine.database.BatchSender;
 import io.processhub.engine.database.InDoubtCommits;
@@ -111,6 +112,17 @@ public final class StoreRequests {
 
 	ProjectedRows projected() {
 		return this.projected;
+	}
+
+	AcknowledgedSaves saves() {
+		return this.store.saves();
+	}
+
+	/**
+	 * Return the number of {@linkplain StoreAccess#failures() failed requests}.
+	 */
+	long failures() {
+		return this.store.failures();
 	}
 
 	InDoubtCommits commits() {

@@ -24,6 +24,7 @@ import io.processhub.directory.ProcessRecord;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
 import io.processhub.directory.StoredSpec;
+import io.processhub.engine.database.AcknowledgedSaves;
 import io.processhub.engine.database.BatchPart;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.support.HubContext;
@@ -130,6 +131,7 @@ final class StoreTaker {
 	List<TakeOutcome> take(ProcessStore store, List<Activation> activations, Predicate<Activation> wanted) {
 		Map<String, TakeRequest> requests = new LinkedHashMap<>();
 		Map<String, UnreadableStateException> unreadable = new HashMap<>();
+		Map<String, TakeResult> skipped = new HashMap<>();
 		for (Activation activation : activations) {
 			String id = activation.spec().id();
 			ProcessRecord known = this.registry.get(id);
@@ -139,8 +141,13 @@ final class StoreTaker {
 				continue;
 			}
 			this.store.remover().checkNotBeingRemoved(id);
+			AcknowledgedSaves.Loss loss = this.store.saves().loss(id, activation.epoch());
+			if (loss != null && !loss.endsProcess()) {
+				skipped.put(id, needsNewEpoch(activation));
+				continue;
+			}
 			try {
-				requests.put(id, request(activation, known.incarnation()));
+				requests.put(id, request(activation, known.incarnation(), loss != null));
 			}
 			catch (UnreadableStateException ex) {
 				unreadable.put(id, ex);
@@ -151,18 +158,32 @@ final class StoreTaker {
 			.iterator();
 		return activations.stream().map((activation) -> {
 			TakeRequest request = requests.get(activation.spec().id());
-			return (request != null) ? outcome(activation, request, results.next())
-					: new TakeOutcome(activation, 0, null, unreadable.get(activation.spec().id()), null);
+			return (request != null) ? outcome(activation, request, results.next()) : new TakeOutcome(activation, 0,
+					skipped.get(activation.spec().id()), unreadable.get(activation.spec().id()), null);
 		}).toList();
 	}
 
-	private TakeRequest request(Activation activation, long incarnation) {
+	/**
+	 * Return the result that makes a process take its row under a new epoch. After the
+	 * database has lost commits, only a new epoch fences the saves of the previous
+	 * instance that are still in flight.
+	 */
+	private static TakeResult needsNewEpoch(Activation activation) {
+		return new TakeResult(activation.epoch(), false, null);
+	}
+
+	/**
+	 * Create the request for a row.
+	 * @param startLost whether the database has lost the start of the process, which then
+	 * must not create a row
+	 */
+	private TakeRequest request(Activation activation, long incarnation, boolean startLost) {
 		StoredSpec spec = activation.spec();
 		// If a reminder activated this process, tell the store WOKEN even if this start
 		// is a failover. The node that activated it may have been lost before it updated
 		// the row. A process that brings a state has run, perhaps on a node without rows
 		StateSave copy = copy(activation);
-		TakeCause cause = (copy == null && HubContext.isActivationToken(incarnation)) ? TakeCause.WOKEN
+		TakeCause cause = (startLost || (copy == null && HubContext.isActivationToken(incarnation))) ? TakeCause.WOKEN
 				: cause(activation);
 		return new TakeRequest(spec.id(), Slots.of(spec.id()), incarnation, activation.epoch(),
 				this.context.node().name(), spec(activation.type(), spec), cause, copy);
@@ -212,6 +233,13 @@ final class StoreTaker {
 	 * writes the state of the row to the directory, where those nodes can read it.
 	 */
 	private TakeOutcome outcome(Activation activation, TakeRequest request, TakeResult result) {
+		if (result.created()) {
+			this.store.saves().forget(request.id(), request.epoch());
+		}
+		if (!result.removed() && result.epoch() == request.epoch()
+				&& this.store.saves().loss(request.id(), request.epoch()) != null) {
+			return new TakeOutcome(activation, request.incarnation(), needsNewEpoch(activation), null, null);
+		}
 		StoredState state = result.state();
 		boolean shared = this.nodes.cluster().isPartlyStored(activation.type());
 		if (state == null || (!shared && request.copy() == null && !SnapshotFormat.isStored(activation.handover()))) {

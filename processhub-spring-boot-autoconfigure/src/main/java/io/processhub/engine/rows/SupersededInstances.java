@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,7 +25,7 @@ import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.registry.Registry;
-import io.processhub.store.ProcessStore;
+import io.processhub.store.EntryVersion;
 import io.processhub.supervisor.ProcessSupervisor;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.time.Backoff;
@@ -37,7 +38,8 @@ import io.processhub.time.Backoff;
  * <p>
  * A superseded instance would find out at its next save or ownership check, both of which
  * fail. Until then, it would serve {@code readOnly} calls from stale state and miss the
- * reminders that the other node has saved.
+ * reminders that the other node has saved. The same check finds the rows that have
+ * {@linkplain LostCommits lost commits}.
  */
 public final class SupersededInstances {
 
@@ -60,6 +62,8 @@ public final class SupersededInstances {
 
 	private final ObjLongConsumer<String> fence;
 
+	private final LostCommits lostCommits;
+
 	private final CoalescingTask checks;
 
 	private final Set<String> pending = ConcurrentHashMap.newKeySet();
@@ -70,7 +74,8 @@ public final class SupersededInstances {
 	 * process restarts from its row, or ends if the row has a tombstone
 	 */
 	public SupersededInstances(HubContext context, Registry registry, ProcessSupervisor supervisor, BusyIds busy,
-			StoreRequests store, ObjLongConsumer<String> fence) {
+			StoreRequests store, LostCommits lostCommits, ObjLongConsumer<String> fence) {
+		this.lostCommits = lostCommits;
 		this.context = context;
 		this.registry = registry;
 		this.supervisor = supervisor;
@@ -84,7 +89,7 @@ public final class SupersededInstances {
 	/**
 	 * Check all stored processes on this node.
 	 */
-	void checkAll() {
+	public void checkAll() {
 		this.registry.onNode(this.context.node().id()).forEach(this::check);
 	}
 
@@ -117,6 +122,7 @@ public final class SupersededInstances {
 	private CompletionStage<?> checkBatch() {
 		Map<String, Long> taken = new HashMap<>();
 		Map<String, Long> assigned = new HashMap<>();
+		Map<String, Long> bases = new HashMap<>();
 		Iterator<String> ids = this.pending.iterator();
 		while (ids.hasNext() && taken.size() < StoredProcesses.BATCH) {
 			String id = ids.next();
@@ -124,6 +130,7 @@ public final class SupersededInstances {
 			long epoch = this.supervisor.initialEpoch(id);
 			if (epoch != 0) {
 				taken.put(id, epoch);
+				bases.put(id, this.lostCommits.base(id, epoch));
 				ProcessRecord record = this.registry.on(this.context.node().id(), id);
 				assigned.put(id, (record != null) ? record.epoch() : epoch);
 			}
@@ -131,9 +138,12 @@ public final class SupersededInstances {
 		if (taken.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
-		return this.store.attempt((store) -> readEpochs(store, taken.keySet()))
-			.thenAccept((rows) -> taken
-				.forEach((id, epoch) -> compare(id, epoch, assigned.getOrDefault(id, epoch), rows.get(id))))
+		return this.store.attempt((store) -> store.versions(this.context.hubId(), taken.keySet()))
+			.thenAccept((rows) -> taken.forEach((id, epoch) -> {
+				if (!this.lostCommits.stopIfBehind(id, epoch, Objects.requireNonNull(bases.get(id)), rows.get(id))) {
+					compare(id, epoch, assigned.getOrDefault(id, epoch), rows.get(id));
+				}
+			}))
 			.exceptionallyCompose((failure) -> {
 				this.pending.addAll(taken.keySet());
 				return this.context.retry(BACKOFF, () -> CompletableFuture.completedStage(null));
@@ -141,31 +151,19 @@ public final class SupersededInstances {
 			.thenRun(this.checks::trigger);
 	}
 
-	/**
-	 * Read the epochs of rows, including those that their new owner has passivated.
-	 */
-	private Map<String, Long> readEpochs(ProcessStore store, Set<String> ids) {
-		Map<String, Long> epochs = new HashMap<>(store.runningEpochs(this.context.hubId(), ids));
-		List<String> others = ids.stream().filter((id) -> !epochs.containsKey(id)).toList();
-		if (!others.isEmpty()) {
-			store.asleep(this.context.hubId(), others).forEach((row) -> epochs.put(row.id(), row.epoch()));
-		}
-		return epochs;
-	}
-
-	private void compare(String id, long takenEpoch, long assignedEpoch, @Nullable Long rowEpoch) {
-		if (rowEpoch == null) {
+	private void compare(String id, long takenEpoch, long assignedEpoch, @Nullable EntryVersion row) {
+		if (row == null || row.status() == EntryVersion.Status.REMOVED) {
 			this.context.later(STOP_GRACE_PERIOD, () -> {
 				if (this.registry.on(this.context.node().id(), id) != null) {
 					stop(id, takenEpoch);
 				}
 			});
 		}
-		else if (rowEpoch > takenEpoch) {
+		else if (row.epoch() > takenEpoch) {
 			stop(id, takenEpoch);
 		}
 		else {
-			this.supervisor.rowConfirmed(id, rowEpoch, assignedEpoch);
+			this.supervisor.rowConfirmed(id, row.epoch(), assignedEpoch);
 		}
 	}
 

@@ -29,11 +29,13 @@ record GrantRequest(String queue, long ticket, boolean interrupt, List<StoredMes
 				(out, task) -> out.writeLong(task.id())
 					.writeOptionalString(task.key())
 					.writeInt(task.attempts())
-					.writeBytes(task.body()));
+					.writeBytes(task.body())
+					.writeLong(task.stamp()));
 	}
 
 	static GrantRequest readFrom(WireReader reader) {
-		return new GrantRequest(reader.readString(), reader.readLong(), reader.readBoolean(), reader
-			.readAll((in) -> new StoredMessage(in.readLong(), in.readOptionalString(), in.readInt(), in.readBytes())));
+		return new GrantRequest(reader.readString(), reader.readLong(), reader.readBoolean(),
+				reader.readAll((in) -> new StoredMessage(in.readLong(), in.readOptionalString(), in.readInt(),
+						in.readBytes(), in.readLong())));
 	}
 }

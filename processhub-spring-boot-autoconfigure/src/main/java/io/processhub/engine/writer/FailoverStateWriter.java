@@ -199,7 +199,8 @@ public final class FailoverStateWriter implements StateWriter {
 		Pending process = this.pending.get(next.spec().id());
 		Save last = (process != null) ? process.lastAcknowledged : null;
 		return (process != null && last != null && process.token == next.token())
-				? new StateSave(process.id, process.epoch, last.revision(), SnapshotFormat.toColumns(last.state()))
+				? new StateSave(process.id, process.epoch, last.revision(), SnapshotFormat.toColumns(last.state()),
+						this.store.saves().base(process.id, process.epoch))
 				: null;
 	}
 
@@ -284,7 +285,8 @@ public final class FailoverStateWriter implements StateWriter {
 		}
 		this.checkpoints
 			.saveIfEpochUnchanged(process.id, () -> confirmedAssignment(process.id, process.assignment),
-					SnapshotFormat.writeOutageCopy(save.state(), epoch, save.revision()))
+					SnapshotFormat.writeOutageCopy(save.state(), epoch, save.revision(),
+							this.store.saves().base(process.id, epoch)))
 			.thenRun(() -> acknowledge(process, save));
 	}
 

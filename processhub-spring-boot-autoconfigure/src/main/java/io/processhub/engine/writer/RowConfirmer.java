@@ -25,10 +25,12 @@ import io.processhub.StopReason;
 import io.processhub.engine.database.BatchPart;
 import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.database.StoreAccess;
+import io.processhub.engine.rows.LostCommits;
 import io.processhub.engine.rows.StoredProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
 import io.processhub.logging.RateLimitedLog;
+import io.processhub.store.EntryVersion;
 import io.processhub.store.StoreRefusedException;
 import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.time.Backoff;
@@ -36,7 +38,8 @@ import io.processhub.time.Backoff;
 /**
  * Confirms that instances still own their processes, by reading the epoch in the database
  * row of each process. This is sufficient because a new owner raises that epoch before it
- * handles a message. An instance whose row has another epoch is stopped.
+ * handles a message. An instance is stopped if its row has another epoch, or has
+ * {@linkplain LostCommits lost commits}.
  * <p>
  * Confirmations that accumulate while queries are in flight share the next query. Failed
  * queries are retried.
@@ -53,6 +56,8 @@ final class RowConfirmer {
 
 	private final Fence fence;
 
+	private final LostCommits lostCommits;
+
 	private final int maxQueries;
 
 	private final RateLimitedLog warnings;
@@ -64,7 +69,8 @@ final class RowConfirmer {
 	 */
 	private int queries;
 
-	RowConfirmer(HubContext context, StoreAccess store, Fence fence, int maxQueries) {
+	RowConfirmer(HubContext context, StoreAccess store, Fence fence, LostCommits lostCommits, int maxQueries) {
+		this.lostCommits = lostCommits;
 		this.context = context;
 		this.store = store;
 		this.fence = fence;
@@ -88,15 +94,17 @@ final class RowConfirmer {
 	}
 
 	private void query() {
-		Map<Confirmation, Long> batch = nextBatch();
+		Map<Confirmation, Expected> batch = nextBatch();
 		if (batch.isEmpty()) {
 			return;
 		}
 		AtomicBoolean failed = new AtomicBoolean();
-		this.store.<Confirmation, Boolean>execute(RequestKind.READ, List.copyOf(batch.keySet()), (store, some) -> {
-			Map<String, Long> epochs = store.runningEpochs(this.context.hubId(),
+		this.store.<Confirmation, Verdict>execute(RequestKind.READ, List.copyOf(batch.keySet()), (store, some) -> {
+			Map<String, EntryVersion> rows = store.versions(this.context.hubId(),
 					some.stream().map(Confirmation::id).distinct().toList());
-			return some.stream().map((each) -> Objects.equals(batch.get(each), epochs.get(each.id()))).toList();
+			return some.stream()
+				.map((each) -> compare(each.id(), Objects.requireNonNull(batch.get(each)), rows.get(each.id())))
+				.toList();
 		}, (part) -> {
 			Throwable failure = part.failure();
 			if (failure == null || failure instanceof StoreRefusedException) {
@@ -115,6 +123,13 @@ final class RowConfirmer {
 		}
 	}
 
+	private Verdict compare(String id, Expected expected, @Nullable EntryVersion row) {
+		if (this.lostCommits.stopIfBehind(id, expected.epoch(), expected.base(), row)) {
+			return Verdict.BEHIND;
+		}
+		return (row != null && row.isRunningUnder(expected.epoch())) ? Verdict.OWNED : Verdict.NOT_OWNED;
+	}
+
 	private void retryLater(List<Confirmation> confirmations, Throwable failure) {
 		this.context.retryLater(BACKOFF, () -> confirmations.forEach(this::confirm));
 		this.warnings.warn(() -> "Hub '%s' could not confirm in its store that it owns %d processes, and retries: %s"
@@ -122,12 +137,12 @@ final class RowConfirmer {
 	}
 
 	/**
-	 * Take the confirmations for the next query, each with the epoch that it expects. If
-	 * no confirmation is waiting, decrement the number of queries in flight and return an
+	 * Take the confirmations for the next query, each with the row that it expects. If no
+	 * confirmation is waiting, decrement the number of queries in flight and return an
 	 * empty map.
 	 */
-	private Map<Confirmation, Long> nextBatch() {
-		Map<Confirmation, Long> batch = new LinkedHashMap<>();
+	private Map<Confirmation, Expected> nextBatch() {
+		Map<Confirmation, Expected> batch = new LinkedHashMap<>();
 		while (batch.isEmpty()) {
 			List<Confirmation> taken = new ArrayList<>();
 			synchronized (this) {
@@ -142,27 +157,30 @@ final class RowConfirmer {
 			for (Confirmation each : taken) {
 				Assignment assignment = each.done().isDone() ? null : each.assignment().get();
 				if (assignment != null) {
-					batch.put(each, assignment.epoch());
+					batch.put(each,
+							new Expected(assignment.epoch(), this.lostCommits.base(each.id(), assignment.epoch())));
 				}
 			}
 		}
 		return batch;
 	}
 
-	private void finish(BatchPart<Confirmation, Boolean> part) {
+	private void finish(BatchPart<Confirmation, Verdict> part) {
 		for (int i = 0; i < part.entries().size(); i++) {
-			finish(part.entries().get(i), part.failure() == null && part.results().get(i), part.failure());
+			finish(part.entries().get(i), (part.failure() == null) ? part.results().get(i) : Verdict.NOT_OWNED,
+					part.failure());
 		}
 	}
 
-	private void finish(Confirmation confirmation, boolean owner, @Nullable Throwable refusal) {
-		if (owner) {
+	private void finish(Confirmation confirmation, Verdict verdict, @Nullable Throwable refusal) {
+		if (verdict == Verdict.OWNED) {
 			confirmation.done().complete(null);
 		}
 		else if (refusal != null) {
 			confirmation.done().completeExceptionally(refusal);
 		}
-		else if (!confirmation.done().isDone() && confirmation.assignment().get() != null) {
+		else if (verdict == Verdict.NOT_OWNED && !confirmation.done().isDone()
+				&& confirmation.assignment().get() != null) {
 			this.fence.stop(confirmation.id(), this.fence.supervisor().epoch(confirmation.id()), StopReason.FENCED);
 		}
 	}
@@ -177,6 +195,15 @@ final class RowConfirmer {
 	 * of the store, the directory may confirm it instead
 	 */
 	record Confirmation(String id, Supplier<@Nullable Assignment> assignment, CompletableFuture<Void> done) {
+	}
+
+	private record Expected(long epoch, long base) {
+	}
+
+	private enum Verdict {
+
+		OWNED, NOT_OWNED, BEHIND
+
 	}
 
 }

@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -25,6 +27,7 @@ import io.processhub.StopReason;
 import io.processhub.engine.database.BatchPart;
 import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.database.StoreAccess;
+import io.processhub.engine.rows.LostCommits;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.WriteQueue;
 import io.processhub.engine.writer.RowConfirmer.Confirmation;
@@ -34,7 +37,9 @@ import io.processhub.observation.HubMonitor;
 import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
+import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageStore;
+import io.processhub.store.MissingMessageException;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
@@ -67,6 +72,12 @@ public final class StoreStateWriter implements StateWriter {
 
 	private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), 1.3, Duration.ofSeconds(2), 0.2);
 
+	/**
+	 * The number of retries during which a save waits for the announcement that a message
+	 * which it has handled was deleted on purpose.
+	 */
+	private static final int MISSING_MESSAGE_RETRIES = 5;
+
 	private final HubContext context;
 
 	private final ProcessSupervisor supervisor;
@@ -76,6 +87,13 @@ public final class StoreStateWriter implements StateWriter {
 	private final BiFunction<MessageStore, List<StateCommit>, List<Boolean>> saveWithMessages;
 
 	private final Fence fence;
+
+	private final LostCommits lostCommits;
+
+	/**
+	 * Tests whether a node has announced the deletion of a message.
+	 */
+	private final LongPredicate deleted;
 
 	private final RowConfirmer confirmer;
 
@@ -101,6 +119,7 @@ public final class StoreStateWriter implements StateWriter {
 	private int failures;
 
 	public StoreStateWriter(HubContext context, ProcessSupervisor supervisor, StoreAccess store, Fence fence,
+			LostCommits lostCommits, LongPredicate deleted,
 			BiFunction<MessageStore, List<StateCommit>, List<Boolean>> saveWithMessages, HubMonitor monitor,
 			int writers, int batchSize) {
 		this.saveWithMessages = saveWithMessages;
@@ -111,7 +130,9 @@ public final class StoreStateWriter implements StateWriter {
 		this.supervisor = supervisor;
 		this.store = store;
 		this.fence = fence;
-		this.confirmer = new RowConfirmer(context, store, fence, writers);
+		this.lostCommits = lostCommits;
+		this.deleted = deleted;
+		this.confirmer = new RowConfirmer(context, store, fence, lostCommits, writers);
 		this.monitor = monitor;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 	}
@@ -150,7 +171,8 @@ public final class StoreStateWriter implements StateWriter {
 	 * permanently; never completes if the instance ends first
 	 */
 	CompletionStage<Void> write(String id, Supplier<@Nullable Assignment> assignment, Snapshot state, long revision) {
-		Save save = new Save(id, assignment, revision, state, changes(state, revision), new CompletableFuture<>());
+		Save save = new Save(id, assignment, revision, state, changes(state, revision), new CompletableFuture<>(),
+				new AtomicInteger());
 		enqueue(save);
 		write();
 		return save.done();
@@ -241,11 +263,10 @@ public final class StoreStateWriter implements StateWriter {
 		for (Save save : saves) {
 			Assignment assignment = save.assignment().get();
 			if (assignment != null) {
-				StateSave state = new StateSave(save.id(), assignment.epoch(), save.revision(),
-						SnapshotFormat.toColumns(save.state()));
+				StateSave state = toSave(save.id(), assignment, save.revision(), save.state());
 				this.store.commits().begin(state);
 				sent.add(save);
-				commits.add(new StateCommit(state, save.changes()));
+				commits.add(toCommit(state, save.changes()));
 			}
 		}
 		if (commits.isEmpty()) {
@@ -256,7 +277,28 @@ public final class StoreStateWriter implements StateWriter {
 		List<Boolean> saved = commits.stream().allMatch((commit) -> commit.changes().isEmpty())
 				? store.save(hub, states) : this.saveWithMessages.apply(store.messages(), commits);
 		states.forEach(this.store.commits()::end);
+		IntStream.range(0, states.size()).filter(saved::get).mapToObj(states::get).forEach(this.lostCommits::onSaved);
 		return IntStream.range(0, sent.size()).mapToObj((i) -> new Outcome(sent.get(i), saved.get(i))).toList();
+	}
+
+	private StateSave toSave(String id, Assignment assignment, long revision, Snapshot state) {
+		return new StateSave(id, assignment.epoch(), revision, SnapshotFormat.toColumns(state),
+				this.lostCommits.base(id, assignment.epoch()));
+	}
+
+	/**
+	 * Create a commit that requires its handled messages, unless they are known to have
+	 * been deleted. If the database has lost a message, it has also lost the commit of
+	 * the sender, which may send the message again.
+	 */
+	private StateCommit toCommit(StateSave save, List<StateCommit.Change> changes) {
+		return new StateCommit(save, changes.isEmpty() ? changes : changes.stream().map(this::require).toList());
+	}
+
+	private StateCommit.Change require(StateCommit.Change change) {
+		return (change.change() instanceof HandledMessage handled && handled.stamp() != 0
+				&& !this.deleted.test(handled.id()))
+						? new StateCommit.Change(change.revision(), handled.withRequired(true)) : change;
 	}
 
 	private static List<StateCommit.Change> changes(Snapshot state, long revision) {
@@ -269,7 +311,10 @@ public final class StoreStateWriter implements StateWriter {
 	}
 
 	private void finish(BatchPart<Save, Outcome> part) {
-		if (part.failure() instanceof StoreRefusedException refusal) {
+		if (part.failure() instanceof MissingMessageException) {
+			part.entries().forEach(this::retryOrFence);
+		}
+		else if (part.failure() instanceof StoreRefusedException refusal) {
 			part.entries().forEach((save) -> save.done().completeExceptionally(refusal));
 		}
 		for (Outcome outcome : part.results()) {
@@ -277,9 +322,34 @@ public final class StoreStateWriter implements StateWriter {
 			if (outcome.durable()) {
 				save.done().complete(null);
 			}
-			else if (save.assignment().get() != null) {
-				this.context.background().execute(() -> fence(save.id()));
+			else {
+				checkAndFence(save.id(), save.assignment());
 			}
+		}
+	}
+
+	private void retryOrFence(Save save) {
+		if (save.missingMessages().incrementAndGet() > MISSING_MESSAGE_RETRIES) {
+			checkAndFence(save.id(), save.assignment());
+			return;
+		}
+		this.context.retryLater(BACKOFF, () -> {
+			enqueue(save);
+			write();
+		});
+	}
+
+	/**
+	 * Stop an instance whose save has been rejected. The row is read first, to find out
+	 * whether it has lost commits.
+	 */
+	private void checkAndFence(String id, Supplier<@Nullable Assignment> assignment) {
+		if (assignment.get() != null) {
+			confirm(id, assignment).whenComplete((owned, refusal) -> {
+				if (assignment.get() != null) {
+					fence(id);
+				}
+			});
 		}
 	}
 
@@ -313,6 +383,8 @@ public final class StoreStateWriter implements StateWriter {
 
 		private @Nullable StateSave written;
 
+		private boolean accepted;
+
 		JoinedTransaction(StoreTransaction transaction) {
 			this.transaction = transaction;
 		}
@@ -331,11 +403,16 @@ public final class StoreStateWriter implements StateWriter {
 		public void write(String id, @Nullable Assignment assignment, Snapshot state) {
 			this.id = id;
 			String hub = StoreStateWriter.this.context.hubId();
-			if (assignment == null || !save(hub,
-					new StateSave(id, assignment.epoch(), nextRevision(), SnapshotFormat.toColumns(state)), state)) {
-				StoreStateWriter.this.context.background().execute(() -> fence(id));
+			if (assignment == null || !save(hub, toSave(id, assignment, nextRevision(), state), state)) {
+				if (assignment == null) {
+					StoreStateWriter.this.context.background().execute(() -> fence(id));
+				}
+				else {
+					checkAndFence(id, () -> (StoreStateWriter.this.supervisor.initialEpoch(id) == assignment.epoch())
+							? assignment : null);
+				}
 				throw new ProcessUnavailableException(hub, id,
-						"The state of process '%s' of hub '%s' cannot be saved: the process has been stopped, or another node has taken it"
+						"The state of process '%s' of hub '%s' cannot be saved: the process has been stopped, another node has taken it, or the database has lost its last changes"
 							.formatted(id, hub));
 			}
 		}
@@ -344,8 +421,10 @@ public final class StoreStateWriter implements StateWriter {
 			this.written = save;
 
 			StoreStateWriter.this.store.commits().begin(save);
-			return state.messages().isEmpty() ? this.transaction.save(hub, save)
-					: this.transaction.saveWithMessages(hub, new StateCommit(save, changes(state, save.revision())));
+			this.accepted = false;
+			this.accepted = state.messages().isEmpty() ? this.transaction.save(hub, save)
+					: this.transaction.saveWithMessages(hub, toCommit(save, changes(state, save.revision())));
+			return this.accepted;
 		}
 
 		@Override
@@ -353,6 +432,9 @@ public final class StoreStateWriter implements StateWriter {
 			return this.transaction.end().whenComplete((committed, failure) -> {
 				if (failure == null && this.written != null) {
 					StoreStateWriter.this.store.commits().end(this.written);
+					if (committed && this.accepted) {
+						StoreStateWriter.this.lostCommits.onSaved(this.written);
+					}
 				}
 				if (failure != null && !this.id.isEmpty()) {
 					// Stop the instance, because the outcome of the commit is unknown.
@@ -368,7 +450,7 @@ public final class StoreStateWriter implements StateWriter {
 	 * A queued write of a snapshot.
 	 */
 	private record Save(String id, Supplier<@Nullable Assignment> assignment, long revision, Snapshot state,
-			List<StateCommit.Change> changes, CompletableFuture<Void> done) {
+			List<StateCommit.Change> changes, CompletableFuture<Void> done, AtomicInteger missingMessages) {
 
 	}
 

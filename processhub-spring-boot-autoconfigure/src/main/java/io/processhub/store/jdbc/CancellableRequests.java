@@ -60,6 +60,8 @@ final class CancellableRequests {
 		RowsById.query(jdbc, "SELECT ID, MESSAGE_KEY FROM " + this.table, "ID",
 				"AND PHASE + 0 = " + MessageRows.WAITING, hub, lock(jdbc, hub, ids),
 				(row) -> keys.put(row.getLong(1), row.getString(2)));
+		// The id of a request that the database has lost may belong to another message
+		keys.values().removeIf((key) -> !RequestKeys.matches(key));
 		List<String> prefixes = keys.values()
 			.stream()
 			.flatMap((key) -> RequestCancellation.prefixesFor(key).stream())

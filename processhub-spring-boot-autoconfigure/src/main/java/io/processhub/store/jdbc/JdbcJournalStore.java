@@ -22,6 +22,7 @@ import io.processhub.store.EntryLockedException;
 import io.processhub.store.JournalStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StoredJournalEntry;
+import io.processhub.store.StoredMessage;
 import io.processhub.store.StoredProcess;
 
 /**
@@ -97,11 +98,22 @@ final class JdbcJournalStore implements JournalStore {
 	@Override
 	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt,
 			List<NewMessage> entries) {
+		fail(hub, id, 0, attempts, error, retryAt, entries);
+	}
+
+	@Override
+	public void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt,
+			List<NewMessage> entries) {
+		fail(hub, message.id(), message.stamp(), attempts, error, retryAt, entries);
+	}
+
+	private void fail(String hub, long id, long stamp, int attempts, String error, @Nullable Instant retryAt,
+			List<NewMessage> entries) {
 		this.access.change(() -> {
 			// Lock processes before messages, as a save does, to avoid deadlocks
 			List<NewMessage> accepted = lockProcesses(hub, entries);
 			this.transaction.locks().checkMessages(hub, Stream.of(id));
-			if (this.messages.fail(this.jdbc, id, attempts, error, retryAt)) {
+			if (this.messages.fail(this.jdbc, id, stamp, attempts, error, retryAt)) {
 				this.rows.add(this.jdbc, hub, accepted);
 			}
 			return true;

@@ -218,7 +218,13 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
-		change(hub, id, () -> this.rows.fail(this.jdbc, id, attempts, error, retryAt));
+		change(hub, id, () -> this.rows.fail(this.jdbc, id, 0, attempts, error, retryAt));
+	}
+
+	@Override
+	public void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt) {
+		change(hub, message.id(),
+				() -> this.rows.fail(this.jdbc, message.id(), message.stamp(), attempts, error, retryAt));
 	}
 
 	@Override
@@ -316,13 +322,25 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts, String error) {
+		replaceWithDeadLetter(hub, id, 0, message, attempts, error);
+	}
+
+	@Override
+	public void replaceWithDeadLetter(String hub, StoredMessage replaced, NewMessage message, int attempts,
+			String error) {
+		replaceWithDeadLetter(hub, replaced.id(), replaced.stamp(), message, attempts, error);
+	}
+
+	private void replaceWithDeadLetter(String hub, long id, long stamp, NewMessage message, int attempts,
+			String error) {
 		change(hub, id,
 				() -> this.jdbc.update(
 						"UPDATE " + this.table
 								+ " SET PHASE = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, ATTEMPTS = ?, LAST_ERROR = ?, "
-								+ "MESSAGE_KEY = ? WHERE ID = ?" + AND_PHASE + "= " + MessageRows.WAITING,
+								+ "MESSAGE_KEY = ? WHERE ID = ?" + AND_PHASE + "= " + MessageRows.WAITING
+								+ MessageStamps.condition(this.jdbc),
 						MessageRows.FAILED, message.processId(), message.name(), message.body(), attempts, error,
-						new SqlParameterValue(Types.VARCHAR, message.key()), id));
+						new SqlParameterValue(Types.VARCHAR, message.key()), id, stamp));
 	}
 
 	@Override
@@ -333,11 +351,12 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	@Override
 	public Optional<StoredMessage> find(String hub, long id) {
-		return this.access
-			.read(() -> this.jdbc.query(
-					"SELECT MESSAGE_KEY, ATTEMPTS, BODY FROM " + this.table
-							+ " WHERE ID = ? AND HUB_ID = ? AND BODY IS NOT NULL",
-					(row, number) -> new StoredMessage(id, row.getString(1), row.getInt(2), row.getBytes(3)), id, hub))
+		return this.access.read(() -> this.jdbc.query(
+				"SELECT MESSAGE_KEY, ATTEMPTS, BODY, " + MessageStamps.expression(this.jdbc) + " FROM " + this.table
+						+ " WHERE ID = ? AND HUB_ID = ? AND BODY IS NOT NULL",
+				(row, number) -> new StoredMessage(id, row.getString(1), row.getInt(2), row.getBytes(3),
+						row.getLong(4)),
+				id, hub))
 			.stream()
 			.findFirst();
 	}

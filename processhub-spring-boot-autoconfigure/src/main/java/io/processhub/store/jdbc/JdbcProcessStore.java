@@ -32,6 +32,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import io.processhub.store.CommitReader;
+import io.processhub.store.EntryVersion;
 import io.processhub.store.JournalStore;
 import io.processhub.store.KeyedMessages;
 import io.processhub.store.ListedProcess;
@@ -170,10 +171,9 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 		this.tombstones = new Tombstones(this.jdbc, this.table, REMOVED);
 		this.states = new StateRows(this.table, clock);
 		MessageKeys keys = new MessageKeys(tablePrefix + "MESSAGE", new KeyedMessages(clock));
-		this.batches = new PostgresqlBatches(dataSource, this.transaction, tablePrefix, keys,
-				this.states.acknowledged(), clock);
+		this.batches = new PostgresqlBatches(dataSource, this.transaction, tablePrefix, keys, clock);
 		this.taken = new TakenRows(this.jdbc, this.table, clock, this.states, this.tombstones);
-		this.takes = new PostgresqlTakes(dataSource, this.transaction, this.table, this.states.acknowledged(), clock);
+		this.takes = new PostgresqlTakes(dataSource, this.transaction, this.table, clock);
 		this.passivated = new PassivatedRows(this.jdbc, this.transaction, this.table, clock);
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
 		this.markers = new TransactionMarkers(dataSource, this.table, clock);
@@ -237,6 +237,14 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	}
 
 	@Override
+	public Map<String, EntryVersion> versions(String hub, Collection<String> ids) {
+		Map<String, EntryVersion> versions = new HashMap<>();
+		this.transaction.read(() -> this.states.read(this.jdbc, hub, ids, false))
+			.forEach((id, row) -> versions.put(id, row.version()));
+		return versions;
+	}
+
+	@Override
 	public @Nullable StoreTransaction transaction() {
 		return JdbcStoreTransaction.on(this.applicationDataSource, this.states, this.messageRows, this.markers,
 				this.joined);
@@ -252,8 +260,13 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 
 	@Override
 	public void remove(String hub, List<RemoveRequest> requests) {
+		removeAndConfirm(hub, requests);
+	}
+
+	@Override
+	public List<RemoveRequest> removeAndConfirm(String hub, List<RemoveRequest> requests) {
+		List<RemoveRequest> confirmed = new ArrayList<>();
 		List<RemoveRequest> sorted = requests.stream().sorted(Comparator.comparing(RemoveRequest::id)).toList();
-		sorted.forEach((request) -> this.states.acknowledged().forget(hub, request.id()));
 		long now = this.clock.millis();
 		this.transaction.executeWithoutResult((status) -> {
 			this.transaction.locks().checkProcesses(hub, sorted.stream().map(RemoveRequest::id));
@@ -274,6 +287,9 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 				if (row != null && row.incarnation() != request.incarnation()) {
 					others.put(request.id(), request.incarnation());
 				}
+				else if (row != null && row.phase() == REMOVED) {
+					confirmed.add(request);
+				}
 			});
 			this.tombstones.add(hub, others, now);
 			update(this.jdbc,
@@ -289,6 +305,7 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 						.map(RemoveRequest::id)
 						.toList());
 		});
+		return confirmed;
 	}
 
 	/**
@@ -342,11 +359,8 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 			beforeCommit.accept(jdbc, foundIds);
 			return found;
 		};
-		List<StoredProcess> ended = (transaction() instanceof JdbcStoreTransaction open)
-				? removal.apply(open.forWrite())
+		return (transaction() instanceof JdbcStoreTransaction open) ? removal.apply(open.forWrite())
 				: this.transaction.change(hub, ids.stream(), () -> removal.apply(this.jdbc));
-		ended.forEach((process) -> this.states.acknowledged().forget(hub, process.id()));
-		return ended;
 	}
 
 	/**
@@ -383,9 +397,7 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 
 	@Override
 	public void forgetRemoved(String hub, Duration age) {
-		long until = this.clock.millis() - age.toMillis();
-		this.states.acknowledged().forgetUntil(until);
-		this.removed.purge(hub, until);
+		this.removed.purge(hub, this.clock.millis() - age.toMillis());
 		if (!this.transaction.isPostgresql()) {
 			this.markers.deleteAbandoned(this.jdbc, this.transaction);
 		}

@@ -129,20 +129,14 @@ final class JdbcStoreTransaction implements StoreTransaction {
 	@Override
 	public boolean save(String hub, StateSave save) {
 		TransactionWatch.of(this.bound, this.markers).beforeSave(hub, save.id());
-		return tryWithOneStatement(hub, save,
-				(expressions) -> this.states.saveReturning(this.jdbc, hub, save, expressions))
-				|| write(hub, save,
-						() -> this.states.save(this.jdbc, hub, List.of(save)).getOrDefault(save.id(), false));
+		return tryWithOneStatement((expressions) -> this.states.saveReturning(this.jdbc, hub, save, expressions))
+				|| write(() -> this.states.save(this.jdbc, hub, List.of(save)).getOrDefault(save.id(), false));
 	}
 
-	private boolean tryWithOneStatement(String hub, StateSave save, Function<String, @Nullable String> statement) {
-		boolean saved = TransactionWatch.of(this.bound, this.markers)
+	private boolean tryWithOneStatement(Function<String, @Nullable String> statement) {
+		return TransactionWatch.of(this.bound, this.markers)
 			.writeWithCheck(
 					(expressions) -> this.joined.isSerializable(this.jdbc) ? null : statement.apply(expressions));
-		if (saved) {
-			this.states.acknowledged().addIfCommitted(hub, save, end());
-		}
-		return saved;
 	}
 
 	@Override
@@ -150,8 +144,8 @@ final class JdbcStoreTransaction implements StoreTransaction {
 		TransactionWatch.of(this.bound, this.markers).beforeSave(hub, commit.save().id());
 		boolean onlyJournal = !commit.changes().isEmpty()
 				&& commit.changes().stream().allMatch((each) -> JournalRows.isEntry(each.change()));
-		if (onlyJournal && tryWithOneStatement(hub, commit.save(), (expressions) -> this.states
-			.saveWithJournalReturning(this.jdbc, hub, commit, this.messages.journal(), expressions))) {
+		if (onlyJournal && tryWithOneStatement((expressions) -> this.states.saveWithJournalReturning(this.jdbc, hub,
+				commit, this.messages.journal(), expressions))) {
 			return true;
 		}
 		BooleanSupplier save = () -> {
@@ -161,7 +155,7 @@ final class JdbcStoreTransaction implements StoreTransaction {
 		boolean failFast = this.repeatable && commit.changes()
 			.stream()
 			.anyMatch((each) -> each.change() instanceof NewMessage message && message.key() != null);
-		return write(hub, commit.save(), failFast ? () -> this.joined.failIfLocked(this.jdbc, save) : save);
+		return write(failFast ? () -> this.joined.failIfLocked(this.jdbc, save) : save);
 	}
 
 	private void reportKey(String hub, MessageChange change) {
@@ -173,13 +167,9 @@ final class JdbcStoreTransaction implements StoreTransaction {
 		}
 	}
 
-	private boolean write(String hub, StateSave save, BooleanSupplier write) {
+	private boolean write(BooleanSupplier write) {
 		TransactionWatch.of(this.bound, this.markers).beforeWrite();
-		boolean accepted = this.joined.byIndex(this.jdbc, write);
-		if (accepted) {
-			this.states.acknowledged().addIfCommitted(hub, save, end());
-		}
-		return accepted;
+		return this.joined.byIndex(this.jdbc, write);
 	}
 
 	/**

@@ -50,7 +50,7 @@ final class MessageQueues {
 	private static final int MAX_UNION_PARTS = 32;
 
 	private static final String SELECT = "SELECT PROCESS_ID, ID, MESSAGE_KEY, ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= "
-			+ MAX_BATCHED_BODY_SIZE + " THEN BODY END AS SMALL_BODY";
+			+ MAX_BATCHED_BODY_SIZE + " THEN BODY END AS SMALL_BODY, ";
 
 	private final JdbcTemplate jdbc;
 
@@ -68,8 +68,8 @@ final class MessageQueues {
 		this.product = SingletonSupplier.of(() -> StoreTemplate.product(jdbc));
 		this.readByArray = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()),
 				"SELECT M.* FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[])) "
-						+ "U (RECIPIENT, AFTER_ID, MAX_ROWS), LATERAL (" + SELECT + " FROM " + table + " WHERE PHASE = "
-						+ MessageRows.WAITING
+						+ "U (RECIPIENT, AFTER_ID, MAX_ROWS), LATERAL (" + SELECT + MessageStamps.POSTGRESQL + " FROM "
+						+ table + " WHERE PHASE = " + MessageRows.WAITING
 						+ " AND HUB_ID = ? AND PROCESS_ID BETWEEN RECIPIENT AND RECIPIENT AND ID > AFTER_ID "
 						+ "ORDER BY PHASE, HUB_ID, PROCESS_ID, ID LIMIT MAX_ROWS) M");
 		this.selectBody = "SELECT BODY FROM " + table + " WHERE ID = ? AND BODY IS NOT NULL";
@@ -92,7 +92,8 @@ final class MessageQueues {
 				List<QueueRead> some = reads.subList(from, Math.min(from + MAX_UNION_PARTS, reads.size()));
 				this.jdbc.query(
 						some.stream()
-							.map((read) -> "(" + SELECT + ofProcess(MessageRows.WAITING, read.limit()) + ")")
+							.map((read) -> "(" + SELECT + MessageStamps.expression(this.product.get())
+									+ ofProcess(MessageRows.WAITING, read.limit()) + ")")
 							.collect(Collectors.joining(" UNION ALL ")),
 						result,
 						some.stream()
@@ -217,7 +218,7 @@ final class MessageQueues {
 		@Override
 		public void processRow(ResultSet row) throws SQLException {
 			this.rows.computeIfAbsent(row.getString(1), (id) -> new ArrayList<>())
-				.add(new Row(row.getLong(2), row.getString(3), row.getInt(4), row.getBytes(5)));
+				.add(new Row(row.getLong(2), row.getString(3), row.getInt(4), row.getBytes(5), row.getLong(6)));
 		}
 
 		Map<String, Slice<StoredMessage>> toSlices() {
@@ -249,10 +250,10 @@ final class MessageQueues {
 
 	}
 
-	private record Row(long id, @Nullable String key, int attempts, byte @Nullable [] body) {
+	private record Row(long id, @Nullable String key, int attempts, byte @Nullable [] body, long stamp) {
 
 		StoredMessage with(byte[] body) {
-			return new StoredMessage(this.id, this.key, this.attempts, body);
+			return new StoredMessage(this.id, this.key, this.attempts, body, this.stamp);
 		}
 
 	}

@@ -12,13 +12,14 @@ import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ import org.springframework.jdbc.support.KeyHolder;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
+import io.processhub.store.MissingMessageException;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
@@ -102,7 +104,7 @@ final class MessageRows {
 	 * Save the state of processes, and in the same transaction insert their journal
 	 * entries and the messages that they have sent and remove those that they have
 	 * handled. A commit is skipped entirely unless its process is running under the same
-	 * epoch according to its row.
+	 * epoch according to its row, and the row has not lost a save.
 	 * @param joined whether the transaction belongs to the application
 	 * @return for each commit, whether it was accepted
 	 */
@@ -126,13 +128,14 @@ final class MessageRows {
 				}
 			}
 		}
+		// Remove first, so that a missing message leaves the state unchanged
+		remove(jdbc, only(HandledMessage.class, changes));
 		if (!newest.isEmpty()) {
 			this.states.replace(jdbc, hub, List.copyOf(newest.values()));
 		}
 		this.journal.add(jdbc, hub,
 				only(NewMessage.class, changes).stream().filter(NewMessage::isJournalEntry).toList());
 		changes.removeIf(JournalRows::isEntry);
-		remove(jdbc, only(HandledMessage.class, changes));
 		addAndCancelTimeouts(jdbc, hub, only(NewMessage.class, changes), joined);
 		return accepted;
 	}
@@ -286,32 +289,51 @@ final class MessageRows {
 		};
 	}
 
+	/**
+	 * Remove handled messages.
+	 * @throws MissingMessageException if a required message is missing
+	 */
 	void remove(JdbcTemplate jdbc, List<HandledMessage> messages) {
-		List<Long> deleted = new ArrayList<>();
-		List<Object[]> kept = new ArrayList<>();
-		for (HandledMessage message : messages) {
-			if (message.keepKeyUntil() != null) {
-				kept.add(new Object[] { time(message.keepKeyUntil()), message.id() });
-			}
-			else {
-				deleted.add(message.id());
+		if (messages.isEmpty()) {
+			return;
+		}
+		String where = " WHERE ID = ?" + MessageStamps.condition(jdbc) + " AND (? = 0 OR MESSAGE_KEY = ?)";
+		Map<Boolean, List<HandledMessage>> kept = messages.stream()
+			.sorted(Comparator.comparingLong(HandledMessage::id))
+			.collect(Collectors.partitioningBy((message) -> message.keepKeyUntil() != null));
+		remove(jdbc, "DELETE FROM " + this.table + where, kept.getOrDefault(false, List.of()));
+		remove(jdbc, "UPDATE " + this.table + " SET PHASE = " + HANDLED + ", DUE_AT = ?, BODY = NULL, LAST_ERROR = NULL"
+				+ where, kept.getOrDefault(true, List.of()));
+	}
+
+	private static void remove(JdbcTemplate jdbc, String statement, List<HandledMessage> messages) {
+		if (messages.isEmpty()) {
+			return;
+		}
+		int[] counts = jdbc.batchUpdate(statement, messages.stream().map(MessageRows::removalArguments).toList());
+		for (int i = 0; i < counts.length; i++) {
+			if (counts[i] == 0 && messages.get(i).required()) {
+				throw new MissingMessageException(messages.get(i).id());
 			}
 		}
-		JdbcProcessStore.update(jdbc, "DELETE FROM " + this.table + " WHERE ID = ?",
-				deleted.stream().sorted().map((id) -> new Object[] { id }).toList());
-		JdbcProcessStore.update(jdbc, "UPDATE " + this.table + " SET PHASE = " + HANDLED
-				+ ", DUE_AT = ?, BODY = NULL, LAST_ERROR = NULL WHERE ID = ?", kept);
+	}
+
+	private static Object[] removalArguments(HandledMessage message) {
+		Object[] all = { time(message.keepKeyUntil()), message.id(), message.stamp(), (message.key() != null) ? 1 : 0,
+				new SqlParameterValue(Types.VARCHAR, message.key()) };
+		return (message.keepKeyUntil() != null) ? all : Arrays.copyOfRange(all, 1, all.length);
 	}
 
 	/**
 	 * Record a failed attempt.
+	 * @param stamp the stamp of the message, or 0 for any
 	 * @return {@code false} if the message is not waiting, or already has that attempt
 	 */
-	boolean fail(JdbcTemplate jdbc, long id, int attempts, String error, @Nullable Instant retryAt) {
+	boolean fail(JdbcTemplate jdbc, long id, long stamp, int attempts, String error, @Nullable Instant retryAt) {
 		return jdbc.update(
 				"UPDATE " + this.table + " SET PHASE = ?, DUE_AT = ?, ATTEMPTS = ?, LAST_ERROR = ? "
-						+ "WHERE ID = ? AND ATTEMPTS < ? AND PHASE + 0 = " + WAITING,
-				(retryAt != null) ? DELAYED : FAILED, time(retryAt), attempts, error, id, attempts) > 0;
+						+ "WHERE ID = ? AND ATTEMPTS < ? AND PHASE + 0 = " + WAITING + MessageStamps.condition(jdbc),
+				(retryAt != null) ? DELAYED : FAILED, time(retryAt), attempts, error, id, attempts, stamp) > 0;
 	}
 
 	/**
@@ -326,14 +348,14 @@ final class MessageRows {
 			.map(CompletedMessage::processId)
 			.toList();
 		Map<String, StateRows.Row> owners = fenced.isEmpty() ? Map.of() : this.states.lock(jdbc, hub, fenced);
-		Set<Long> open = lockUnhandled(jdbc, hub,
+		Map<Long, Long> open = lockUnhandled(jdbc, hub,
 				messages.stream().map((each) -> each.message().id()).sorted().toList());
 		List<Boolean> results = new ArrayList<>();
 		List<CompletedMessage> accepted = new ArrayList<>();
 		for (CompletedMessage message : messages) {
 			StateRows.Row owner = owners.get(message.processId());
 			boolean completed = (message.epoch() == 0 || (owner != null && owner.epoch() == message.epoch()))
-					&& open.remove(message.message().id());
+					&& take(open, message.message());
 			results.add(completed);
 			if (completed) {
 				accepted.add(message);
@@ -345,11 +367,21 @@ final class MessageRows {
 		return results;
 	}
 
-	private Set<Long> lockUnhandled(JdbcTemplate jdbc, String hub, List<Long> ids) {
-		Set<Long> found = new HashSet<>();
-		RowsById.query(jdbc, "SELECT ID FROM " + RowsById.forLocking(jdbc, this.table), "ID",
+	private static boolean take(Map<Long, Long> stamps, HandledMessage message) {
+		return (message.stamp() == 0) ? stamps.remove(message.id()) != null
+				: stamps.remove(message.id(), message.stamp());
+	}
+
+	/**
+	 * Lock those of the given messages that have not been handled.
+	 * @return the stamps by message id
+	 */
+	private Map<Long, Long> lockUnhandled(JdbcTemplate jdbc, String hub, List<Long> ids) {
+		Map<Long, Long> found = new HashMap<>();
+		RowsById.query(jdbc,
+				"SELECT ID, " + MessageStamps.expression(jdbc) + " FROM " + RowsById.forLocking(jdbc, this.table), "ID",
 				"AND PHASE + 0 <> " + HANDLED + " ORDER BY ID FOR UPDATE", hub, ids,
-				(row) -> found.add(row.getLong(1)));
+				(row) -> found.put(row.getLong(1), row.getLong(2)));
 		return found;
 	}
 

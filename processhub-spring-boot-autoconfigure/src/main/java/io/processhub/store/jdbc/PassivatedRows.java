@@ -57,12 +57,14 @@ final class PassivatedRows {
 		Map<String, Long> passivated = new HashMap<>();
 		this.transaction.executeWithoutResult((status) -> {
 			this.transaction.locks().checkProcesses(hub, sorted.stream().map(SleepRequest::id));
-			this.jdbc.batchUpdate("UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.PASSIVATED
-					+ ", WAKE_AT = ?, CHANGED_AT = ? " + "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE <> "
-					+ JdbcProcessStore.REMOVED + " AND EPOCH = ?", sorted.stream().map((request) -> {
+			this.jdbc.batchUpdate(
+					"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.PASSIVATED
+							+ ", WAKE_AT = ?, CHANGED_AT = ? " + "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE <> "
+							+ JdbcProcessStore.REMOVED + " AND EPOCH = ? AND REVISION >= ?",
+					sorted.stream().map((request) -> {
 						Instant wakeAt = request.wakeAt();
 						return new @Nullable Object[] { (wakeAt != null) ? wakeAt.toEpochMilli() : null, now,
-								request.id(), hub, request.epoch() };
+								request.id(), hub, request.epoch(), request.base() };
 					}).toList());
 			find(hub, sorted.stream().map(SleepRequest::id).toList())
 				.forEach((process) -> passivated.put(process.id(), process.epoch()));

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import javax.sql.DataSource;
 
 /**
@@ -27,6 +28,12 @@ import javax.sql.DataSource;
  */
 final class PostgresqlBatchStatements {
 
+	private static final String REQUIRE = """
+			SELECT OWNER FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[])) U (OWNER, ID, STAMP)
+			WHERE (SELECT U.STAMP IN (0, %4$s) FROM %1$sMESSAGE M WHERE M.ID = ANY (ARRAY[U.ID])) IS NOT TRUE""";
+
+	private static final String IF_NONE_MISSING = " AND U.ID <> ALL (ARRAY(SELECT OWNER FROM MISSING))";
+
 	private static final String SAVE = """
 			UPDATE %1$sPROCESS P
 			SET STATE_VERSION = U.VERSION, STATE = U.STATE, BOOK = U.BOOK, REVISION = U.REVISION, CHANGED_AT = ?
@@ -34,20 +41,24 @@ final class PostgresqlBatchStatements {
 			UNNEST(?::INT8[]), UNNEST(?::BYTEA[]), UNNEST(?::BYTEA[]))
 			U (ID, EPOCH, LOWEST, HIGHEST, REVISION, VERSION, STATE, BOOK)
 			WHERE P.PROCESS_ID = ANY (ARRAY[U.ID]) AND P.HUB_ID || '' = ? AND P.PHASE + 0 = %2$d
-			AND P.EPOCH - U.EPOCH = 0 AND P.REVISION BETWEEN U.LOWEST AND U.HIGHEST
+			AND P.EPOCH - U.EPOCH = 0 AND P.REVISION BETWEEN U.LOWEST AND U.HIGHEST%4$s
 			RETURNING U.ID""";
 
 	private static final String DELETE = """
-			DELETE FROM %1$sMESSAGE
-			WHERE ID = ANY (ARRAY(SELECT ID FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[])) U (OWNER, ID) WHERE %4$s))
-			%5$s RETURNING ID""";
+			DELETE FROM %1$sMESSAGE M
+			USING (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[]), UNNEST(?::TEXT[])) U (OWNER, ID, STAMP, KEY)
+			WHERE M.ID = ANY (ARRAY[U.ID]) AND %4$s %5$s RETURNING M.ID""";
 
 	private static final String KEEP = """
 			UPDATE %1$sMESSAGE M SET PHASE = %3$d, DUE_AT = U.KEPT_UNTIL, BODY = NULL, LAST_ERROR = NULL
-			FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[])) U (OWNER, ID, KEPT_UNTIL)
+			FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[]), UNNEST(?::TEXT[]), UNNEST(?::INT8[]))
+			U (OWNER, ID, STAMP, KEY, KEPT_UNTIL)
 			WHERE M.ID = ANY (ARRAY[U.ID]) AND %4$s %5$s RETURNING M.ID""";
 
-	private static final String IF_UNHANDLED = "AND HUB_ID || '' = ? AND PHASE + 0 <> " + MessageRows.HANDLED;
+	private static final String IF_SAME_MESSAGE = "AND U.STAMP IN (0, " + MessageStamps.POSTGRESQL
+			+ ") AND (U.KEY IS NULL OR U.KEY = M.MESSAGE_KEY)";
+
+	private static final String IF_UNHANDLED = " AND HUB_ID || '' = ? AND PHASE + 0 <> " + MessageRows.HANDLED;
 
 	private static final String ADD = """
 			INSERT INTO %1$sMESSAGE (HUB_ID, FORMAT, ATTEMPTS, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, SENT_AT)
@@ -112,9 +123,11 @@ final class PostgresqlBatchStatements {
 
 	private String toSql(Part part, Set<Part> parts) {
 		return switch (part) {
-			case SAVE -> format(SAVE, "", "");
-			case DELETE, KEEP -> format((part == Part.DELETE) ? DELETE : KEEP,
-					parts.contains(Part.SAVE) ? IF_SAVED : "TRUE", parts.contains(Part.COMPLETE) ? IF_UNHANDLED : "");
+			case REQUIRE -> format(REQUIRE, MessageStamps.POSTGRESQL, "");
+			case SAVE -> format(SAVE, parts.contains(Part.REQUIRE) ? IF_NONE_MISSING : "", "");
+			case DELETE, KEEP ->
+				format((part == Part.DELETE) ? DELETE : KEEP, parts.contains(Part.SAVE) ? IF_SAVED : "TRUE",
+						IF_SAME_MESSAGE + (parts.contains(Part.COMPLETE) ? IF_UNHANDLED : ""));
 			case COMPLETE -> Stream.of(Part.DELETE, Part.KEEP)
 				.filter(parts::contains)
 				.map((removal) -> "SELECT ID::TEXT FROM " + removal.alias)
@@ -138,6 +151,11 @@ final class PostgresqlBatchStatements {
 	 * The parts of a statement, in the order of their parameters.
 	 */
 	enum Part {
+
+		/**
+		 * Finds the processes that have handled a required message which is missing.
+		 */
+		REQUIRE("MISSING"),
 
 		/**
 		 * Saves states. The saved processes are the owners of the other changes.

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
+
 import javax.sql.DataSource;
 
 import org.apache.commons.logging.Log;
@@ -60,8 +61,6 @@ final class PostgresqlBatches {
 
 	private final ReadCommittedTransactions transaction;
 
-	private final AcknowledgedSaves acknowledged;
-
 	private final Clock clock;
 
 	private final JdbcTemplate jdbc;
@@ -73,9 +72,8 @@ final class PostgresqlBatches {
 	private final PostgresqlBatchStatements statements;
 
 	PostgresqlBatches(DataSource dataSource, ReadCommittedTransactions transaction, String prefix, MessageKeys keys,
-			AcknowledgedSaves acknowledged, Clock clock) {
+			Clock clock) {
 		this.transaction = transaction;
-		this.acknowledged = acknowledged;
 		this.clock = clock;
 		this.jdbc = new StoreTemplate(dataSource);
 		this.keys = keys;
@@ -96,11 +94,7 @@ final class PostgresqlBatches {
 		Iterator<Boolean> others = (skipped.isEmpty() ? List.<Boolean>of() : fallback.apply(skipped)).iterator();
 		List<Boolean> results = new ArrayList<>(commits.size());
 		for (StateCommit commit : commits) {
-			boolean durable = saved.contains(commit.save().id()) || others.next();
-			if (durable) {
-				this.acknowledged.add(hub, commit.save());
-			}
-			results.add(durable);
+			results.add(saved.contains(commit.save().id()) || others.next());
 		}
 		return results;
 	}
@@ -130,19 +124,22 @@ final class PostgresqlBatches {
 		List<StateCommit> sorted = new ArrayList<>(commits);
 		sorted.sort(Comparator.comparing((commit) -> commit.save().id()));
 		List<StateSave> saves = sorted.stream().map(StateCommit::save).toList();
-		ArrayParameters parameters = new ArrayParameters().value(this.clock.millis())
+		Set<Part> parts = EnumSet.of(Part.SAVE);
+		ArrayParameters parameters = new ArrayParameters();
+		List<Owned<HandledMessage>> handled = changes(commits, HandledMessage.class);
+		bindRequired(parts, parameters, handled);
+		parameters.value(this.clock.millis())
 			.texts(saves, StateSave::id)
 			.numbers(saves, StateSave::epoch)
-			.numbers(saves, (save) -> this.acknowledged.lowestRevision(hub, save))
+			.numbers(saves, StateSave::base)
 			.numbers(sorted, PostgresqlBatches::highestRevision)
 			.numbers(saves, StateSave::revision)
 			.numbers(saves, (save) -> (long) save.state().version())
 			.binaries(saves, (save) -> save.state().state())
 			.binaries(saves, (save) -> save.state().calls())
 			.value(hub);
-		Set<Part> parts = EnumSet.of(Part.SAVE);
 		List<Owned<NewMessage>> sent = changes(commits, NewMessage.class);
-		bindHandled(parts, parameters, null, changes(commits, HandledMessage.class));
+		bindHandled(parts, parameters, null, handled);
 		bindSent(parts, parameters, hub, sent);
 		List<NewMessage> entries = JournalRows.entriesOf(commits);
 		if (!entries.isEmpty()) {
@@ -265,6 +262,16 @@ final class PostgresqlBatches {
 		}
 	}
 
+	private static void bindRequired(Set<Part> parts, ArrayParameters parameters, List<Owned<HandledMessage>> changes) {
+		List<Owned<HandledMessage>> rows = changes.stream().filter((each) -> each.change().required()).toList();
+		if (!rows.isEmpty()) {
+			parts.add(Part.REQUIRE);
+			parameters.texts(rows, Owned::owner)
+				.numbers(rows, (each) -> each.change().id())
+				.numbers(rows, (each) -> each.change().stamp());
+		}
+	}
+
 	/**
 	 * Add the parts that remove messages.
 	 * @param hub the hub for a statement with {@link Part#COMPLETE}, otherwise
@@ -275,12 +282,16 @@ final class PostgresqlBatches {
 		for (Part part : List.of(Part.DELETE, Part.KEEP)) {
 			List<Owned<HandledMessage>> rows = changes.stream()
 				.filter((each) -> (each.change().keepKeyUntil() != null) == (part == Part.KEEP))
+				.sorted(Comparator.comparingLong((each) -> each.change().id()))
 				.toList();
 			if (rows.isEmpty()) {
 				continue;
 			}
 			parts.add(part);
-			parameters.texts(rows, Owned::owner).numbers(rows, (each) -> each.change().id());
+			parameters.texts(rows, Owned::owner)
+				.numbers(rows, (each) -> each.change().id())
+				.numbers(rows, (each) -> each.change().stamp())
+				.texts(rows, (each) -> each.change().key());
 			if (part == Part.KEEP) {
 				parameters.numbers(rows, (each) -> millis(each.change().keepKeyUntil()));
 			}

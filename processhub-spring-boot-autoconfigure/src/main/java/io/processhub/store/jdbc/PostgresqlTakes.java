@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+
 import javax.sql.DataSource;
 
 import io.processhub.store.StoredState;
@@ -28,18 +29,18 @@ import io.processhub.store.TakeResult;
 final class PostgresqlTakes {
 
 	/**
-	 * A row that lacks an acknowledged save is not usual, so that the loss is reported.
-	 * Neither is a row with the same epoch, because the network may delay this statement
-	 * until a retry has taken the row and the process has been passivated again.
+	 * A row with the same epoch is not usual, because the network may delay this
+	 * statement until a retry has taken the row and the process has been passivated
+	 * again.
 	 */
 	private static final String TAKE = """
 			WITH REQUESTS AS (SELECT U.*, P.EPOCH IS NULL AS MISSING,
-			CASE WHEN P.EPOCH IS NULL THEN U.CAUSE <> 'WOKEN' AND U.SAVED_EPOCH IS NULL
+			CASE WHEN P.EPOCH IS NULL THEN U.CAUSE <> 'WOKEN'
 			ELSE P.PHASE <> %3$d AND P.EPOCH < U.EPOCH AND (P.INCARNATION = U.INCARNATION OR U.CAUSE = 'STARTED')
-			AND (U.SAVED_EPOCH IS NULL OR (P.EPOCH, P.REVISION) >= (U.SAVED_EPOCH, U.SAVED_REVISION)) END AS USUAL
-			FROM UNNEST(?::TEXT[], ?::INT8[], ?::INT8[], ?::INT8[], ?::TEXT[], ?::BYTEA[], ?::TEXT[], ?::INT8[], ?::INT8[])
-			U (ID, SLOT, INCARNATION, EPOCH, NODE, SPEC, CAUSE, SAVED_EPOCH, SAVED_REVISION)
-			LEFT JOIN LATERAL (SELECT PHASE, INCARNATION, EPOCH, REVISION FROM %1$s
+			END AS USUAL
+			FROM UNNEST(?::TEXT[], ?::INT8[], ?::INT8[], ?::INT8[], ?::TEXT[], ?::BYTEA[], ?::TEXT[])
+			U (ID, SLOT, INCARNATION, EPOCH, NODE, SPEC, CAUSE)
+			LEFT JOIN LATERAL (SELECT PHASE, INCARNATION, EPOCH FROM %1$s
 			WHERE PROCESS_ID = U.ID AND HUB_ID || '' = ? FOR NO KEY UPDATE) P ON TRUE),
 			ACCEPTED AS (SELECT * FROM REQUESTS WHERE (SELECT BOOL_AND(USUAL) FROM REQUESTS)),
 			UPDATED AS (UPDATE %1$s P SET PHASE = %2$d, REVISION = -ABS(P.REVISION), EPOCH = A.EPOCH,
@@ -53,16 +54,12 @@ final class PostgresqlTakes {
 
 	private final ReadCommittedTransactions transaction;
 
-	private final AcknowledgedSaves acknowledged;
-
 	private final Clock clock;
 
 	private final PostgresqlStatement take;
 
-	PostgresqlTakes(DataSource dataSource, ReadCommittedTransactions transaction, String table,
-			AcknowledgedSaves acknowledged, Clock clock) {
+	PostgresqlTakes(DataSource dataSource, ReadCommittedTransactions transaction, String table, Clock clock) {
 		this.transaction = transaction;
-		this.acknowledged = acknowledged;
 		this.clock = clock;
 		this.take = new PostgresqlStatement(dataSource, transaction.locks(), String.format(Locale.ROOT, TAKE, table,
 				JdbcProcessStore.RUNNING, JdbcProcessStore.REMOVED, TakenRows.FORMAT));
@@ -86,8 +83,6 @@ final class PostgresqlTakes {
 	}
 
 	private ArrayParameters parameters(String hub, List<TakeRequest> requests) {
-		List<String> ids = requests.stream().map(TakeRequest::id).toList();
-		Map<String, AcknowledgedSaves.Save> saves = this.acknowledged.of(hub, ids);
 		long now = this.clock.millis();
 		return new ArrayParameters().texts(requests, TakeRequest::id)
 			.numbers(requests, (request) -> (long) request.slot())
@@ -96,8 +91,6 @@ final class PostgresqlTakes {
 			.texts(requests, TakeRequest::node)
 			.binaries(requests, TakeRequest::spec)
 			.texts(requests, (request) -> request.cause().name())
-			.numbers(ids, (id) -> saves.containsKey(id) ? saves.get(id).epoch() : null)
-			.numbers(ids, (id) -> saves.containsKey(id) ? saves.get(id).revision() : null)
 			.value(hub)
 			.value(now)
 			.value(hub)

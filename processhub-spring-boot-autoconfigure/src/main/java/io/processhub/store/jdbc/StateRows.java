@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 
+import io.processhub.store.EntryVersion;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoredState;
@@ -34,25 +35,9 @@ final class StateRows {
 
 	private final Clock clock;
 
-	private final AcknowledgedSaves acknowledged;
-
 	StateRows(String table, Clock clock) {
 		this.table = table;
 		this.clock = clock;
-		this.acknowledged = new AcknowledgedSaves(clock);
-	}
-
-	AcknowledgedSaves acknowledged() {
-		return this.acknowledged;
-	}
-
-	/**
-	 * Log an error if the rows of the given processes have lost saves that the database
-	 * had acknowledged to this node. Called before a change to the rows that would hide
-	 * such a loss.
-	 */
-	void verify(JdbcTemplate jdbc, String hub, Collection<String> ids) {
-		read(jdbc, hub, this.acknowledged.of(hub, ids).keySet(), false);
 	}
 
 	Map<String, Row> read(JdbcTemplate jdbc, String hub, Collection<String> ids, boolean withStates) {
@@ -81,14 +66,13 @@ final class StateRows {
 
 	private Map<String, Row> read(JdbcTemplate jdbc, String hub, Collection<String> ids, boolean withStates,
 			String from, String rest) {
-		Map<String, AcknowledgedSaves.Save> expected = this.acknowledged.of(hub, ids);
+
 		Map<String, Row> rows = new HashMap<>();
 		RowsById.query(jdbc,
 				"SELECT PROCESS_ID, PHASE, INCARNATION, EPOCH, REVISION"
 						+ (withStates ? ", STATE_VERSION, STATE, BOOK" : "") + " FROM " + from,
 				rest, hub, ids, (row) -> rows.put(row.getString(1), new Row(row.getInt(2), row.getLong(3),
 						row.getLong(4), row.getLong(5), withStates ? state(row) : StoredState.NONE)));
-		this.acknowledged.compare(hub, expected, rows);
 		return rows;
 	}
 
@@ -102,18 +86,7 @@ final class StateRows {
 	 * @return whether each save is now durable, by process id
 	 */
 	Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves) {
-		return save(jdbc, hub, saves, true);
-	}
-
-	/**
-	 * Save state.
-	 * @param checked whether to leave a row unchanged at first if its revision is below
-	 * the last acknowledged one. Such a row has lost a save: it is read, which logs the
-	 * loss, and is overwritten in a second attempt
-	 */
-	private Map<String, Boolean> save(JdbcTemplate jdbc, String hub, List<StateSave> saves, boolean checked) {
-		int[] counts = write(jdbc, hub, saves,
-				(save) -> checked ? this.acknowledged.lowestRevision(hub, save) : Long.MIN_VALUE, StateSave::revision);
+		int[] counts = write(jdbc, hub, saves, StateSave::base, StateSave::revision);
 		Map<String, Boolean> saved = new HashMap<>();
 		List<StateSave> doubtful = new ArrayList<>();
 		for (int i = 0; i < counts.length; i++) {
@@ -126,16 +99,9 @@ final class StateRows {
 		}
 		if (!doubtful.isEmpty()) {
 			Map<String, Row> rows = read(jdbc, hub, doubtful.stream().map(StateSave::id).toList(), false);
-			List<StateSave> behind = new ArrayList<>();
 			for (StateSave save : doubtful) {
 				Row row = rows.get(save.id());
 				saved.put(save.id(), row != null && row.accepts(save) && row.revision() >= save.revision());
-				if (checked && row != null && row.accepts(save) && row.revision() < save.revision()) {
-					behind.add(save);
-				}
-			}
-			if (!behind.isEmpty()) {
-				saved.putAll(save(jdbc, hub, behind, false));
 			}
 		}
 		return saved;
@@ -171,9 +137,9 @@ final class StateRows {
 	 * the expected epoch and revision
 	 */
 	@Nullable String saveReturning(JdbcTemplate jdbc, String hub, StateSave save, String expressions) {
-		return DataAccessUtils.singleResult(jdbc.query(updateStatement() + " RETURNING " + expressions,
-				(row, number) -> row.getString(1), arguments(hub, save, this.clock.millis(),
-						this.acknowledged.lowestRevision(hub, save), save.revision())));
+		return DataAccessUtils
+			.singleResult(jdbc.query(updateStatement() + " RETURNING " + expressions, (row, number) -> row.getString(1),
+					arguments(hub, save, this.clock.millis(), save.base(), save.revision())));
 	}
 
 	/**
@@ -183,8 +149,8 @@ final class StateRows {
 	@Nullable String saveWithJournalReturning(JdbcTemplate jdbc, String hub, StateCommit commit, JournalRows journal,
 			String expressions) {
 		ArrayParameters parameters = new ArrayParameters();
-		for (Object argument : arguments(hub, commit.save(), this.clock.millis(),
-				this.acknowledged.lowestRevision(hub, commit.save()), PostgresqlBatches.highestRevision(commit))) {
+		for (Object argument : arguments(hub, commit.save(), this.clock.millis(), commit.save().base(),
+				PostgresqlBatches.highestRevision(commit))) {
 			parameters.value(argument);
 		}
 		JournalRows.bind(parameters, hub, JournalRows.entriesOf(List.of(commit)));
@@ -213,7 +179,16 @@ final class StateRows {
 	record Row(int phase, long incarnation, long epoch, long revision, StoredState state) {
 
 		boolean accepts(StateSave save) {
-			return this.phase == JdbcProcessStore.RUNNING && this.epoch == save.epoch();
+			return this.phase == JdbcProcessStore.RUNNING && this.epoch == save.epoch() && this.revision >= save.base();
+		}
+
+		EntryVersion version() {
+			EntryVersion.Status status = switch (this.phase) {
+				case JdbcProcessStore.RUNNING -> EntryVersion.Status.RUNNING;
+				case JdbcProcessStore.PASSIVATED -> EntryVersion.Status.PASSIVATED;
+				default -> EntryVersion.Status.REMOVED;
+			};
+			return new EntryVersion(status, this.epoch, this.revision);
 		}
 
 	}

@@ -61,7 +61,7 @@ final class TakenRows {
 	 */
 	Map<String, TakeResult> take(String hub, List<TakeRequest> requests) {
 		long now = this.clock.millis();
-		this.states.verify(this.jdbc, hub, requests.stream().map(TakeRequest::id).toList());
+
 		Map<String, StateSave> copies = newerCopies(hub, requests);
 		// If the epoch changes, negate the revision, which marks the state as saved under
 		// an earlier epoch. If the epoch stays the same, keep the revision: a delayed
@@ -161,7 +161,8 @@ final class TakenRows {
 
 	/**
 	 * Return the states that the cluster has kept while the database was unavailable
-	 * ({@code TakeRequest.copy()}), except those that their rows have caught up with.
+	 * ({@code TakeRequest.copy()}), except those that their rows have caught up with, and
+	 * those that are derived from commits that the database has lost.
 	 */
 	private Map<String, StateSave> newerCopies(String hub, List<TakeRequest> requests) {
 		Map<String, StateSave> copies = new TreeMap<>();
@@ -171,14 +172,12 @@ final class TakenRows {
 				copies.put(request.id(), copy);
 			}
 		});
-		RowsById.query(this.jdbc,
-				"SELECT PROCESS_ID, EPOCH, REVISION FROM " + RowsById.forLocking(this.jdbc, this.table),
-				"ORDER BY PROCESS_ID FOR UPDATE", hub, copies.keySet(), (row) -> {
-					StateSave copy = copies.get(row.getString(1));
-					if (copy != null && copy.isIn(row.getLong(2), row.getLong(3))) {
-						copies.remove(copy.id());
-					}
-				});
+		Map<String, Row> rows = copies.isEmpty() ? Map.of() : this.states.lock(this.jdbc, hub, copies.keySet());
+		copies.values().removeIf((copy) -> {
+			Row row = rows.get(copy.id());
+			return (row == null) ? copy.isAheadOf(0, 0)
+					: copy.isIn(row.epoch(), row.revision()) || copy.isAheadOf(row.epoch(), row.revision());
+		});
 		return copies;
 	}
 

@@ -148,7 +148,7 @@ public final class StoreCommits {
 			.describe(this.cell.id(), "the write of its previous state has not completed yet"));
 		Optional<Long> delayedId = delayed.get();
 		Optional<HandledMessage> removal = delayedId.or(handled)
-			.map((id) -> new HandledMessage(id, null))
+			.map((id) -> HandledMessage.ofKey(id, key))
 			.filter((change) -> pending().stream()
 				.noneMatch((message) -> !message.isCancelled() && change.equals(message.change())));
 		List<PendingMessage> unwritten = unwritten(key);

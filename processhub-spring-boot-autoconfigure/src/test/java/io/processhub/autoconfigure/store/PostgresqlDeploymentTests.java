@@ -21,14 +21,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -38,6 +35,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
+import io.processhub.store.EntryVersion;
 import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StateCommit;
@@ -58,13 +56,10 @@ import static org.assertj.core.api.Assertions.entry;
  */
 @Tag("database")
 @Tag("slow")
-@ExtendWith(OutputCaptureExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PostgresqlDeploymentTests {
 
 	private static final String HUB = "shop";
-
-	private static final String LOSS = "has gone back in time";
 
 	private static final String RECORD_SETTINGS = """
 			CREATE TABLE SETTINGS (ISOLATION TEXT, IDLE TEXT);
@@ -177,10 +172,10 @@ class PostgresqlDeploymentTests {
 	}
 
 	@Test
-	void savesThatAPromotedStandbyLacksAreLogged(CapturedOutput output) {
+	void promotedStandbyRejectsTheSavesThatFollowLostOnes() {
 		DriverManagerDataSource address = direct(this.primary);
 		ProcessStore store = new JdbcProcessStore(address, address, "PROCESSHUB_", Clock.systemUTC(), null);
-		take(store, 1, "intact", "saved", "handled", "joined", "woken");
+		take(store, 1, "intact", "saved", "handled", "joined");
 		store.save(HUB, List.of(state("intact", 1)));
 		try (DatabaseServer promoted = this.primary.standby()) {
 			JdbcTemplate jdbc = jdbc(promoted);
@@ -188,28 +183,27 @@ class PostgresqlDeploymentTests {
 			jdbc.execute("SELECT PG_RELOAD_CONF()");
 			Awaitility.await().until(() -> jdbc.queryForList("SELECT PID FROM PG_STAT_WAL_RECEIVER"), List::isEmpty);
 			take(store, 1, "created");
-			store.save(HUB, List.of(state("saved", 1), state("woken", 1), state("created", 1)));
+			store.save(HUB, List.of(state("saved", 1), state("created", 1)));
 			store.messages().save(HUB, List.of(new StateCommit(state("handled", 1), List.of())));
 			TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(address));
 			transaction.executeWithoutResult((status) -> store.transaction().save(HUB, state("joined", 1)));
-			transaction.executeWithoutResult((status) -> {
-				store.transaction().save(HUB, state("intact", 2));
-				status.setRollbackOnly();
-			});
 			jdbc.execute("SELECT PG_PROMOTE()");
 			address.setUrl(promoted.url());
-			assertThat(store.save(HUB, List.of(state("intact", 2)))).containsExactly(true);
-			assertThat(output).doesNotContain(LOSS);
-			assertThat(store.save(HUB, List.of(state("saved", 2), state("created", 2)))).containsExactly(true, false);
-			assertThat(store.state(HUB, "saved").state()).containsExactly(2);
-			store.messages().save(HUB, List.of(new StateCommit(state("handled", 2), List.of())));
-			transaction.executeWithoutResult((status) -> store.transaction().save(HUB, state("joined", 2)));
-			take(store, 2, "woken");
-			assertThat(output.getAll().lines().filter((line) -> line.contains(LOSS))).satisfiesExactly(
-					(line) -> assertThat(line).contains("ERROR", "[created, saved]"),
-					(line) -> assertThat(line).contains("[handled]"), (line) -> assertThat(line).contains("[joined]"),
-					(line) -> assertThat(line).contains("[woken]"));
+			assertThat(store.save(HUB, List.of(next("intact"), next("saved"), next("created")))).containsExactly(true,
+					false, false);
+			assertThat(store.messages().save(HUB, List.of(new StateCommit(next("handled"), List.of()))))
+				.containsExactly(false);
+			transaction
+				.executeWithoutResult((status) -> assertThat(store.transaction().save(HUB, next("joined"))).isFalse());
+			assertThat(store.versions(HUB, List.of("saved", "handled", "joined", "created")).values())
+				.extracting(EntryVersion::revision)
+				.containsExactly(0L, 0L, 0L);
 		}
+	}
+
+	private static StateSave next(String id) {
+		StateSave save = state(id, 2);
+		return new StateSave(id, save.epoch(), save.revision(), save.state(), 1);
 	}
 
 	private static ApplicationContextRunner application(DataSource database, String prefix) {

@@ -104,7 +104,7 @@ class StoreCommitsTests {
 		assertThat(this.cell.commits().cancel("key", () -> Optional.of(7L), Optional::empty)).isFalse();
 		this.cell.settle();
 		assertThat(this.cell.writer.written.get(0).messages()).extracting(PendingMessage::change)
-			.containsExactly(new HandledMessage(7, null));
+			.containsExactly(HandledMessage.ofKey(7, "key"));
 	}
 
 	@Test
