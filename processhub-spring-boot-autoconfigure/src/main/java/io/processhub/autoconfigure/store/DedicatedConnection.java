@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -27,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcUtils;
 
 import io.processhub.logging.ErrorText;
+import io.processhub.store.jdbc.ReplicationWaits;
 import io.processhub.work.WorkerThreads;
 
 /**
@@ -66,6 +67,8 @@ final class DedicatedConnection implements AutoCloseable {
 	private static final Log logger = LogFactory.getLog(DedicatedConnection.class);
 
 	private final Connector connector;
+
+	private final ReplicationWaits waits = new ReplicationWaits(InstantSource.system());
 
 	private final ThreadPoolExecutor threads;
 
@@ -174,7 +177,7 @@ final class DedicatedConnection implements AutoCloseable {
 		Connection connection = null;
 		try {
 			connection = this.connector.connect();
-			session = new Session(connection);
+			session = new Session(connection, this.waits);
 			this.connector.prepare(session.jdbc);
 			return session;
 		}
@@ -237,12 +240,12 @@ final class DedicatedConnection implements AutoCloseable {
 
 		private final boolean originalAutoCommit;
 
-		Session(Connection connection) throws SQLException {
+		Session(Connection connection, ReplicationWaits waits) throws SQLException {
 			this.connection = connection;
 			this.originalTimeout = swapNetworkTimeout((int) TIMEOUT.toMillis());
 			this.originalAutoCommit = connection.getAutoCommit();
 			connection.setAutoCommit(true);
-			this.jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+			this.jdbc = new AutoCommitTemplate(connection, waits);
 			// A statement that waits for a lock outlives its closed connection, and such
 			// statements would use up the connections of the server. H2 has a lock
 			// timeout, and would apply the query timeout to the whole session.

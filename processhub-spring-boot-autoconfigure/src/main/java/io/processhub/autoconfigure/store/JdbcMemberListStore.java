@@ -6,7 +6,9 @@
 package io.processhub.autoconfigure.store;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -16,6 +18,10 @@ import io.processhub.cluster.MemberListStore;
 
 /**
  * {@link MemberListStore} in the database of the process store.
+ * <p>
+ * A replacement whose wait for a synchronous standby was cancelled has failed, but is
+ * visible on the primary. A list is therefore returned only once a write of this node has
+ * succeeded with it, because the standby receives commits in order.
  */
 final class JdbcMemberListStore implements MemberListStore {
 
@@ -39,6 +45,13 @@ final class JdbcMemberListStore implements MemberListStore {
 
 	private final String delete;
 
+	private final String confirm;
+
+	/**
+	 * For each hub, the last list that the standby is known to have.
+	 */
+	private final Map<String, Content> replicated = new ConcurrentHashMap<>();
+
 	JdbcMemberListStore(DedicatedConnection connection, String table, DatabaseClock clock, String cluster) {
 		this.connection = connection;
 		this.cluster = cluster;
@@ -47,14 +60,23 @@ final class JdbcMemberListStore implements MemberListStore {
 		this.update = "UPDATE " + table + " SET VERSION = ?, MEMBERS = ?, " + clock.renewal() + BY_VERSION;
 		this.insert = "INSERT INTO %s (%s) VALUES (?, ?, ?, ?, %s)".formatted(table, COLUMNS, clock.now());
 		this.delete = "DELETE FROM " + table + " WHERE CLUSTER_NAME = ?";
+		// MariaDB replicates only changed rows, and a reader must not renew the heartbeat
+		this.confirm = "UPDATE " + table + " SET HEARTBEAT_AT = HEARTBEAT_AT + 1" + BY_KEY;
 	}
 
 	@Override
 	public CompletionStage<Entry> read(String hub) {
 		RowMapper<Entry> mapper = (row, number) -> new Entry(row.getLong(1), row.getString(2),
 				Duration.ofMillis(row.getLong(3)));
-		return this.connection.submit(
-				(jdbc) -> jdbc.query(this.select, mapper, this.cluster, hub).stream().findFirst().orElse(Entry.NONE));
+		return this.connection.submit((jdbc) -> {
+			Entry entry = jdbc.query(this.select, mapper, this.cluster, hub).stream().findFirst().orElse(Entry.NONE);
+			Content content = new Content(entry.version(), entry.members());
+			if (entry != Entry.NONE && !content.equals(this.replicated.get(hub))) {
+				jdbc.update(this.confirm, this.cluster, hub);
+				this.replicated.put(hub, content);
+			}
+			return entry;
+		});
 	}
 
 	@Override
@@ -64,9 +86,15 @@ final class JdbcMemberListStore implements MemberListStore {
 
 	@Override
 	public CompletionStage<Boolean> replace(String hub, long expected, long version, String members) {
-		return this.connection.submit(
-				(jdbc) -> (expected != 0) ? jdbc.update(this.update, version, members, this.cluster, hub, expected) > 0
-						: insertIfAbsent(jdbc, hub, version, members));
+		return this.connection.submit((jdbc) -> {
+			boolean replaced = (expected != 0)
+					? jdbc.update(this.update, version, members, this.cluster, hub, expected) > 0
+					: insertIfAbsent(jdbc, hub, version, members);
+			if (replaced) {
+				this.replicated.put(hub, new Content(version, members));
+			}
+			return replaced;
+		});
 	}
 
 	private boolean insertIfAbsent(JdbcTemplate jdbc, String hub, long version, String members) {
@@ -83,6 +111,9 @@ final class JdbcMemberListStore implements MemberListStore {
 	 */
 	void deleteAll() {
 		this.connection.submit((jdbc) -> jdbc.update(this.delete, this.cluster));
+	}
+
+	private record Content(long version, String members) {
 	}
 
 }

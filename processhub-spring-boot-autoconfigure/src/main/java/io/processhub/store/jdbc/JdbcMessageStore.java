@@ -96,12 +96,12 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 
 	private final PostgresqlBatches batches;
 
-	private final TransactionMarkers markers;
+	private final TransactionWatches watches;
 
 	private final JoinedWrites joined;
 
 	JdbcMessageStore(JdbcTemplate jdbc, ReadCommittedTransactions transaction, DataSource applicationDataSource,
-			String table, MessageRows rows, PostgresqlBatches batches, TransactionMarkers markers, JoinedWrites joined,
+			String table, MessageRows rows, PostgresqlBatches batches, TransactionWatches watches, JoinedWrites joined,
 			Clock clock) {
 		this.jdbc = jdbc;
 		this.transaction = transaction;
@@ -109,7 +109,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 		this.table = table;
 		this.rows = rows;
 		this.batches = batches;
-		this.markers = markers;
+		this.watches = watches;
 		this.joined = joined;
 		this.queues = new MessageQueues(jdbc, table);
 		this.callReplies = new CallReplyRows(jdbc, transaction, table);
@@ -167,7 +167,7 @@ final class JdbcMessageStore implements WorkflowMessageStore {
 	@Override
 	public @Nullable MessageTransaction transaction() {
 		return TransactionEnd.isOpen()
-				? JdbcMessageTransaction.on(this.applicationDataSource, this.rows, this.markers, this.joined) : null;
+				? JdbcMessageTransaction.on(this.applicationDataSource, this.rows, this.watches, this.joined) : null;
 	}
 
 	@Override

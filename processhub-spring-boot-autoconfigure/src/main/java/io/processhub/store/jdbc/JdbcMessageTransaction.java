@@ -42,16 +42,16 @@ final class JdbcMessageTransaction implements MessageTransaction {
 
 	private final MessageRows rows;
 
-	private final TransactionMarkers markers;
+	private final TransactionWatches watches;
 
 	private final JoinedWrites joined;
 
-	private JdbcMessageTransaction(DataSource bound, MessageRows rows, TransactionMarkers markers,
+	private JdbcMessageTransaction(DataSource bound, MessageRows rows, TransactionWatches watches,
 			JoinedWrites joined) {
 		this.bound = bound;
 		this.jdbc = new JdbcTemplate(bound);
 		this.rows = rows;
-		this.markers = markers;
+		this.watches = watches;
 		this.joined = joined;
 	}
 
@@ -59,7 +59,7 @@ final class JdbcMessageTransaction implements MessageTransaction {
 	 * Join the current transaction, and fail if that is not possible. Sending the message
 	 * outside the transaction would break the guarantee that a rollback discards it.
 	 */
-	static JdbcMessageTransaction on(DataSource database, MessageRows rows, TransactionMarkers markers,
+	static JdbcMessageTransaction on(DataSource database, MessageRows rows, TransactionWatches watches,
 			JoinedWrites joined) {
 		DataSource bound = JdbcStoreTransaction.bound(database);
 		// Require that the store's data source is the only one with a transaction. With
@@ -73,17 +73,17 @@ final class JdbcMessageTransaction implements MessageTransaction {
 					.formatted(TransactionSynchronizationManager.getCurrentTransactionName(), database));
 		Assert.state(!TransactionSynchronizationManager.isCurrentTransactionReadOnly(),
 				"A durable message cannot be part of a read-only transaction");
-		return new JdbcMessageTransaction(bound, rows, markers, joined);
+		return new JdbcMessageTransaction(bound, rows, watches, joined);
 	}
 
 	@Override
 	public void beginTask() {
-		TransactionWatch.of(this.bound, this.markers).begin();
+		this.watches.of(this.bound).begin();
 	}
 
 	@Override
 	public CompletionStage<Boolean> add(String hub, NewMessage message) {
-		TransactionWatch watch = TransactionWatch.of(this.bound, this.markers);
+		TransactionWatch watch = this.watches.of(this.bound);
 		watch.beforeWrite();
 		BooleanSupplier insert = () -> UncommittedMessages.of(watch, this.jdbc, this.rows).insert(hub, message);
 		InnodbKeys keys = (message.key() != null) ? this.joined.keys(this.jdbc, watch) : null;
@@ -111,7 +111,10 @@ final class JdbcMessageTransaction implements MessageTransaction {
 
 	private void insertOrReport(String hub, NewMessage message, BooleanSupplier insert) {
 		if (!insert.getAsBoolean()) {
-			byIndex(() -> this.rows.keys().reportCollision(this.jdbc, hub, message));
+			byIndex(() -> {
+				this.rows.keys().reportCollision(this.jdbc, hub, message);
+				this.watches.of(this.bound).waitForStandby();
+			});
 		}
 	}
 
@@ -124,7 +127,7 @@ final class JdbcMessageTransaction implements MessageTransaction {
 
 	@Override
 	public @Nullable CompletionStage<Boolean> complete(String hub, CompletedMessage message) {
-		TransactionWatch watch = TransactionWatch.of(this.bound, this.markers);
+		TransactionWatch watch = this.watches.of(this.bound);
 		watch.beforeWrite();
 		try {
 			return this.joined.byIndex(this.jdbc,
@@ -146,7 +149,7 @@ final class JdbcMessageTransaction implements MessageTransaction {
 
 	@Override
 	public boolean cancel(String hub, String key) {
-		TransactionWatch watch = TransactionWatch.of(this.bound, this.markers);
+		TransactionWatch watch = this.watches.of(this.bound);
 		watch.beforeWrite();
 		BooleanSupplier delete = () -> this.rows.cancel(this.jdbc, hub, key);
 		InnodbKeys keys = this.joined.keys(this.jdbc, watch);

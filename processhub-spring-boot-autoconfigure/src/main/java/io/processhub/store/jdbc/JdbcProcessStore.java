@@ -99,7 +99,7 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 
 	private final RemovedRows removed;
 
-	private final TransactionMarkers markers;
+	private final TransactionWatches watches;
 
 	private final JoinedWrites joined;
 
@@ -176,12 +176,13 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 		this.takes = new PostgresqlTakes(dataSource, this.transaction, this.table, clock);
 		this.passivated = new PassivatedRows(this.jdbc, this.transaction, this.table, clock);
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
-		this.markers = new TransactionMarkers(dataSource, this.table, clock);
+		this.watches = new TransactionWatches(new TransactionMarkers(dataSource, this.table, clock),
+				this.transaction.waits(), this.transaction.barrier());
 		this.joined = new JoinedWrites(dataSource, tablePrefix + "MESSAGE");
 		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states, keys,
 				new JournalRows(tablePrefix + "JOURNAL"));
 		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, applicationDataSource,
-				tablePrefix + "MESSAGE", this.messageRows, this.batches, this.markers, this.joined, clock);
+				tablePrefix + "MESSAGE", this.messageRows, this.batches, this.watches, this.joined, clock);
 		this.requests = new CancellableRequests(tablePrefix + "MESSAGE", this.messageRows);
 		this.noMessages = noMessages;
 		this.journal = new JdbcJournalStore(this, this.jdbc, this.transaction,
@@ -246,7 +247,7 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 
 	@Override
 	public @Nullable StoreTransaction transaction() {
-		return JdbcStoreTransaction.on(this.applicationDataSource, this.states, this.messageRows, this.markers,
+		return JdbcStoreTransaction.on(this.applicationDataSource, this.states, this.messageRows, this.watches,
 				this.joined);
 	}
 
@@ -399,7 +400,7 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	public void forgetRemoved(String hub, Duration age) {
 		this.removed.purge(hub, this.clock.millis() - age.toMillis());
 		if (!this.transaction.isPostgresql()) {
-			this.markers.deleteAbandoned(this.jdbc, this.transaction);
+			this.watches.markers().deleteAbandoned(this.jdbc, this.transaction);
 		}
 	}
 

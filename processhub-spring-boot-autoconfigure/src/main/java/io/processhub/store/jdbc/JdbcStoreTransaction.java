@@ -41,7 +41,7 @@ final class JdbcStoreTransaction implements StoreTransaction {
 
 	private final MessageRows messages;
 
-	private final TransactionMarkers markers;
+	private final TransactionWatches watches;
 
 	private final JoinedWrites joined;
 
@@ -51,9 +51,9 @@ final class JdbcStoreTransaction implements StoreTransaction {
 	 */
 	private boolean repeatable;
 
-	private JdbcStoreTransaction(DataSource bound, StateRows states, MessageRows messages, TransactionMarkers markers,
+	private JdbcStoreTransaction(DataSource bound, StateRows states, MessageRows messages, TransactionWatches watches,
 			JoinedWrites joined) {
-		this.markers = markers;
+		this.watches = watches;
 		this.joined = joined;
 		this.messages = messages;
 		this.bound = bound;
@@ -67,11 +67,11 @@ final class JdbcStoreTransaction implements StoreTransaction {
 	 * @return the transaction, or {@code null} if there is none or it is read-only
 	 */
 	static @Nullable JdbcStoreTransaction on(DataSource database, StateRows states, MessageRows messages,
-			TransactionMarkers markers, JoinedWrites joined) {
+			TransactionWatches watches, JoinedWrites joined) {
 		boolean writable = TransactionEnd.isOpen() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
 		DataSource bound = writable ? bound(database) : null;
 		return (bound != null && !isOnOtherDataSource(bound))
-				? new JdbcStoreTransaction(bound, states, messages, markers, joined) : null;
+				? new JdbcStoreTransaction(bound, states, messages, watches, joined) : null;
 	}
 
 	/**
@@ -113,7 +113,7 @@ final class JdbcStoreTransaction implements StoreTransaction {
 	public void begin() {
 		this.repeatable = Projection.TRANSACTION_NAME
 			.equals(TransactionSynchronizationManager.getCurrentTransactionName());
-		TransactionWatch.of(this.bound, this.markers).begin();
+		this.watches.of(this.bound).begin();
 	}
 
 	@Override
@@ -122,26 +122,26 @@ final class JdbcStoreTransaction implements StoreTransaction {
 			.values()
 			.stream()
 			.noneMatch(JpaTransactions::isEntityManager)) {
-			TransactionWatch.of(this.bound, this.markers).beforeLastWrite();
+			this.watches.of(this.bound).beforeLastWrite();
 		}
 	}
 
 	@Override
 	public boolean save(String hub, StateSave save) {
-		TransactionWatch.of(this.bound, this.markers).beforeSave(hub, save.id());
+		this.watches.of(this.bound).beforeSave(hub, save.id());
 		return tryWithOneStatement((expressions) -> this.states.saveReturning(this.jdbc, hub, save, expressions))
 				|| write(() -> this.states.save(this.jdbc, hub, List.of(save)).getOrDefault(save.id(), false));
 	}
 
 	private boolean tryWithOneStatement(Function<String, @Nullable String> statement) {
-		return TransactionWatch.of(this.bound, this.markers)
+		return this.watches.of(this.bound)
 			.writeWithCheck(
 					(expressions) -> this.joined.isSerializable(this.jdbc) ? null : statement.apply(expressions));
 	}
 
 	@Override
 	public boolean saveWithMessages(String hub, StateCommit commit) {
-		TransactionWatch.of(this.bound, this.markers).beforeSave(hub, commit.save().id());
+		this.watches.of(this.bound).beforeSave(hub, commit.save().id());
 		boolean onlyJournal = !commit.changes().isEmpty()
 				&& commit.changes().stream().allMatch((each) -> JournalRows.isEntry(each.change()));
 		if (onlyJournal && tryWithOneStatement((expressions) -> this.states.saveWithJournalReturning(this.jdbc, hub,
@@ -160,7 +160,7 @@ final class JdbcStoreTransaction implements StoreTransaction {
 
 	private void reportKey(String hub, MessageChange change) {
 		if (change instanceof NewMessage message && message.key() != null) {
-			InnodbKeys keys = this.joined.keys(this.jdbc, TransactionWatch.of(this.bound, this.markers));
+			InnodbKeys keys = this.joined.keys(this.jdbc, this.watches.of(this.bound));
 			if (keys != null) {
 				keys.beforeInsert(hub, message.key());
 			}
@@ -168,7 +168,7 @@ final class JdbcStoreTransaction implements StoreTransaction {
 	}
 
 	private boolean write(BooleanSupplier write) {
-		TransactionWatch.of(this.bound, this.markers).beforeWrite();
+		this.watches.of(this.bound).beforeWrite();
 		return this.joined.byIndex(this.jdbc, write);
 	}
 
@@ -177,13 +177,13 @@ final class JdbcStoreTransaction implements StoreTransaction {
 	 * a silent rollback.
 	 */
 	JdbcTemplate forWrite() {
-		TransactionWatch.of(this.bound, this.markers).beforeWrite();
+		this.watches.of(this.bound).beforeWrite();
 		return this.jdbc;
 	}
 
 	@Override
 	public CompletionStage<Boolean> end() {
-		return TransactionWatch.of(this.bound, this.markers).end();
+		return this.watches.of(this.bound).end();
 	}
 
 }

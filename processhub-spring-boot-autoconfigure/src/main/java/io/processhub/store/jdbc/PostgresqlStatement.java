@@ -27,8 +27,8 @@ import org.springframework.jdbc.datasource.DataSourceUtils;
  * one transaction, and the settings end with it.
  * <p>
  * The server enforces the timeout. A JDBC query timeout must not be used here: its cancel
- * request would end the wait for a synchronous standby, and the server would report the
- * unreplicated commit as successful.
+ * request would end the {@linkplain ReplicationWaits wait for a synchronous standby}, and
+ * other nodes could read the unreplicated commit.
  *
  * @see IndexedAccess
  */
@@ -99,6 +99,7 @@ final class PostgresqlStatement {
 			try (PreparedStatement statement = connection.prepareStatement(separate ? this.sql : text.combined())) {
 				((appended != null) ? parameters.followedBy(appended.parameters()) : parameters).bind(statement);
 				statement.execute();
+				ReplicationWaits.verify(statement);
 				if ((separate || statement.getMoreResults()) && handler != null) {
 					process(statement.getResultSet(), handler);
 				}
@@ -159,8 +160,8 @@ final class PostgresqlStatement {
 
 	private static String settings(Connection connection, @Nullable Integer lockTimeout) throws SQLException {
 		Map<String, Object> values = new TreeMap<>(Map.of("enable_seqscan", "off", "enable_sort", "off", "jit", "off",
-				"plan_cache_mode", "force_generic_plan", "idle_in_transaction_session_timeout",
-				ReadCommittedTransactions.idleMillis(connection)));
+				"plan_cache_mode", "force_generic_plan", "client_min_messages", "warning",
+				"idle_in_transaction_session_timeout", ReadCommittedTransactions.idleMillis(connection)));
 		int timeout = StoreTemplate.timeoutSeconds(connection);
 		if (timeout > 0) {
 			values.put("statement_timeout", timeout + "s");

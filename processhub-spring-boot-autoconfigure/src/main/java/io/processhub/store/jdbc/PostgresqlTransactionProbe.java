@@ -38,7 +38,8 @@ final class PostgresqlTransactionProbe implements TransactionProbe {
 			+ "THEN SET_CONFIG('idle_in_transaction_session_timeout', '" + ReadCommittedTransactions.MAX_IDLE_MILLIS
 			+ "', TRUE) END";
 
-	private static final String EXPRESSIONS = "txid_current(), " + LIMIT_IDLE_TIME;
+	private static final String EXPRESSIONS = "txid_current(), " + LIMIT_IDLE_TIME + ", "
+			+ ReplicationWaits.ENABLE_WARNINGS;
 
 	private static final @Nullable Method TRANSACTION_STATE = findTransactionState();
 

@@ -17,8 +17,9 @@ import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionCallback;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -27,7 +28,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * The store's own transactions, which run at {@code READ COMMITTED}. On PostgreSQL all
  * their settings end with the transaction, because a pooler such as PgBouncer passes the
- * session on to other clients.
+ * session on to other clients. Every request first awaits the {@link ReplicationBarrier}.
  */
 final class ReadCommittedTransactions extends TransactionTemplate {
 
@@ -39,11 +40,16 @@ final class ReadCommittedTransactions extends TransactionTemplate {
 	 */
 	static final int MAX_IDLE_MILLIS = 20_000;
 
-	private static final String LOCAL_SETTINGS = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL idle_in_transaction_session_timeout = ";
+	static final String LOCAL_SETTINGS = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; "
+			+ "SET LOCAL client_min_messages = warning; SET LOCAL idle_in_transaction_session_timeout = ";
 
 	private final transient JdbcTemplate jdbc;
 
 	private final transient LockTimeouts locks;
+
+	private final transient ReplicationWaits waits;
+
+	private final transient ReplicationBarrier barrier;
 
 	private volatile boolean initialized;
 
@@ -56,12 +62,14 @@ final class ReadCommittedTransactions extends TransactionTemplate {
 	private volatile long idleMillis;
 
 	ReadCommittedTransactions(DataSource dataSource, String tablePrefix, Clock clock) {
-		super(new JdbcTransactionManager(dataSource));
 		this.jdbc = new JdbcTemplate(dataSource);
 		this.locks = new LockTimeouts(dataSource, tablePrefix, clock);
+		this.waits = new ReplicationWaits(clock);
+		this.barrier = new ReplicationBarrier(dataSource,
+				new TransactionMarkers(dataSource, tablePrefix + "PROCESS", clock), this.waits);
+		setTransactionManager(new StoreTransactionManager(dataSource, this.waits, this.barrier));
 		// Never join a transaction that the application has open on this thread
 		setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-
 	}
 
 	@Override
@@ -95,10 +103,15 @@ final class ReadCommittedTransactions extends TransactionTemplate {
 			executeAndCommit(statement);
 		}
 		else {
+			this.barrier.await();
 			try {
 				statement.run();
 			}
 			catch (RuntimeException ex) {
+				if (ex instanceof DataAccessResourceFailureException
+						&& !(ex instanceof CannotGetJdbcConnectionException)) {
+					this.barrier.require();
+				}
 				throw this.locks.translate(ex);
 			}
 		}
@@ -130,6 +143,7 @@ final class ReadCommittedTransactions extends TransactionTemplate {
 	 */
 	<T> T read(Supplier<T> action) {
 		initialize();
+		this.barrier.await();
 		return this.readsNeedTransaction ? Objects.requireNonNull(execute((status) -> action.get())) : action.get();
 	}
 
@@ -145,6 +159,14 @@ final class ReadCommittedTransactions extends TransactionTemplate {
 
 	LockTimeouts locks() {
 		return this.locks;
+	}
+
+	ReplicationWaits waits() {
+		return this.waits;
+	}
+
+	ReplicationBarrier barrier() {
+		return this.barrier;
 	}
 
 	boolean isPostgresql() {
@@ -178,6 +200,7 @@ final class ReadCommittedTransactions extends TransactionTemplate {
 	 * rollback fails too, and its exception would hide the real cause.
 	 */
 	private <T extends @Nullable Object> T executeKeepingFirstFailure(TransactionCallback<T> action) {
+		this.barrier.await();
 		AtomicReference<@Nullable RuntimeException> first = new AtomicReference<>();
 		try {
 			return super.<Supplier<T>>execute((status) -> {

@@ -103,7 +103,7 @@ record RollbackCounters(long savepointStatements, long partialRollbacks, long fu
 		return settings.keySet();
 	}
 
-	private static Map<String, String> show(Connection connection, String sql) throws SQLException {
+	static Map<String, String> show(Connection connection, String sql) throws SQLException {
 		Map<String, String> values = new HashMap<>();
 		try (Statement statement = connection.createStatement(); ResultSet rows = statement.executeQuery(sql)) {
 			while (rows.next()) {

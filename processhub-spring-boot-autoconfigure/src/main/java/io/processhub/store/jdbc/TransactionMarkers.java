@@ -78,6 +78,15 @@ final class TransactionMarkers {
 		update(connection, insertStatement(), id, writes, this.clock.millis());
 	}
 
+	/**
+	 * Make the current transaction write without an effect, so that its commit waits for
+	 * a synchronous standby.
+	 */
+	void insertAndDelete(Connection connection, String id) throws SQLException {
+		insert(connection, id, 0);
+		delete(connection, id, 0);
+	}
+
 	private String insertStatement() {
 		return "INSERT INTO " + this.table + " (PROCESS_ID, HUB_ID, SLOT, PHASE, INCARNATION, EPOCH, REVISION, "
 				+ "NODE_NAME, FORMAT, SPEC, STATE_VERSION, CHANGED_AT) VALUES (?, '" + HUB

@@ -39,7 +39,8 @@ import io.processhub.state.Projection;
  * <p>
  * A reported rollback is therefore trusted only if the database confirms it. The outcome
  * is unknown without that confirmation, and also if an implicit commit, such as one
- * caused by DDL, has already committed writes of the store.
+ * caused by DDL, has already committed writes of the store. The same applies to a
+ * reported commit that is not {@linkplain JoinedCommit known to be replicated}.
  */
 final class TransactionWatch implements TransactionSynchronization {
 
@@ -58,6 +59,8 @@ final class TransactionWatch implements TransactionSynchronization {
 
 	private final SilentRollbackGuard silentRollback;
 
+	private final JoinedCommit commit;
+
 	/**
 	 * The hub and process ids of the rows that the transaction has saved.
 	 */
@@ -67,11 +70,12 @@ final class TransactionWatch implements TransactionSynchronization {
 
 	private TransactionOutcome outcome = TransactionOutcome.UNKNOWN;
 
-	private TransactionWatch(Key key, TransactionMarkers markers) {
+	private TransactionWatch(Key key, TransactionWatches watches) {
 		this.key = key;
 		this.connection = key.holder().getConnection();
 		this.driverConnection = unwrap(this.connection);
-		this.probe = TransactionProbe.start(this.connection, markers);
+		this.commit = new JoinedCommit(this.connection, watches);
+		this.probe = TransactionProbe.start(this.connection, watches.markers());
 		this.silentRollback = new SilentRollbackGuard(key.holder(), this.probe);
 	}
 
@@ -88,16 +92,16 @@ final class TransactionWatch implements TransactionSynchronization {
 	 * Return the watch of the current transaction, and start it if necessary.
 	 * @param bound the data source to which the connection of the transaction is bound
 	 */
-	static TransactionWatch of(DataSource bound, TransactionMarkers markers) {
+	static TransactionWatch of(DataSource bound, TransactionWatches watches) {
 		Object holder = TransactionSynchronizationManager.getResource(bound);
 		Assert.state(holder instanceof ConnectionHolder, "The transaction has no JDBC connection");
 		Key key = new Key((ConnectionHolder) holder);
 		return (TransactionSynchronizationManager.getResource(key) instanceof TransactionWatch watch) ? watch
-				: start(key, markers);
+				: start(key, watches);
 	}
 
-	private static TransactionWatch start(Key key, TransactionMarkers markers) {
-		TransactionWatch watch = new TransactionWatch(key, markers);
+	private static TransactionWatch start(Key key, TransactionWatches watches) {
+		TransactionWatch watch = new TransactionWatch(key, watches);
 		watch.register(watch);
 		watch.register(watch.silentRollback);
 		TransactionSynchronizationManager.bindResource(key, watch);
@@ -120,6 +124,14 @@ final class TransactionWatch implements TransactionSynchronization {
 
 	void beforeLastWrite() {
 		this.probe.beforeLastWrite();
+	}
+
+	/**
+	 * Make the commit wait for a synchronous standby, because the transaction relies on a
+	 * row that may not have been replicated.
+	 */
+	void waitForStandby() {
+		this.commit.forceWait();
 	}
 
 	/**
@@ -225,6 +237,7 @@ final class TransactionWatch implements TransactionSynchronization {
 		// Unbind this watch now, because the writes of other afterCommit callbacks belong
 		// to a new database transaction and need their own watch
 		TransactionSynchronizationManager.unbindResourceIfPossible(this.key);
+		this.commit.verify();
 	}
 
 	@Override
@@ -238,6 +251,9 @@ final class TransactionWatch implements TransactionSynchronization {
 		catch (SQLException ex) {
 			logger.debug("Could not determine the outcome of a transaction", ex);
 		}
+		if (this.outcome == TransactionOutcome.UNKNOWN) {
+			this.commit.outcomeUnknown();
+		}
 	}
 
 	private TransactionOutcome determineOutcome(TransactionOutcome reported) throws SQLException {
@@ -245,7 +261,10 @@ final class TransactionWatch implements TransactionSynchronization {
 			return TransactionOutcome.ROLLED_BACK;
 		}
 		if (reported == TransactionOutcome.COMMITTED) {
-			return (this.committed || this.silentRollback.isChecked()) ? reported : commitLateWrites();
+			TransactionOutcome local = (this.committed || this.silentRollback.isChecked()) ? reported
+					: commitLateWrites();
+			return (local == TransactionOutcome.COMMITTED && !this.commit.isConfirmed()) ? TransactionOutcome.UNKNOWN
+					: local;
 		}
 		return (this.silentRollback.discardIfUnchecked() || isRolledBack(reported)) ? TransactionOutcome.ROLLED_BACK
 				: TransactionOutcome.UNKNOWN;
