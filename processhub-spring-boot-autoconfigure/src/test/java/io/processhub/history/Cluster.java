@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -26,7 +27,6 @@ import io.processhub.history.Fault.NodeFault;
 import io.processhub.history.FaultSchedule.Step;
 import io.processhub.history.Violation.Kind;
 import io.processhub.kill.SharedClasses;
-import io.processhub.testing.DatabaseServer;
 
 /**
  * The nodes, their network and their database, and the injection of faults into them.
@@ -39,7 +39,7 @@ final class Cluster implements AutoCloseable {
 
 	private final Network network;
 
-	private final DatabaseServer database;
+	private final Database database;
 
 	private final SharedClasses classes;
 
@@ -57,10 +57,11 @@ final class Cluster implements AutoCloseable {
 		this.directory = directory;
 		this.network = new Network(settings.nodes());
 		this.classes = new SharedClasses(HistoryApplication.class, workDirectory("classes"));
-		this.database = DatabaseServer.postgresqlAt(Network.address(Fault.DATABASE_HOST));
+		this.database = new Database(settings.hasPromotions(), journal);
 		for (int number = 1; number <= settings.nodes(); number++) {
 			String name = Fault.nameOf(number);
-			this.nodes.add(new Node(name, command(number), directory.resolve(name + ".log"), journal));
+			this.nodes.add(new Node(name, command(number), directory.resolve(name + ".log"), journal,
+					this.database.lostCommits()));
 		}
 		this.nodes.forEach(Node::start);
 	}
@@ -124,13 +125,8 @@ final class Cluster implements AutoCloseable {
 				this.network.unblock(fault.blocks());
 			}
 		}
-		else if (step.fault().type() == FaultType.DATABASE_CRASH) {
-			if (step.starts()) {
-				this.database.kill();
-			}
-			else {
-				this.database.restart();
-			}
+		else if (step.fault() instanceof NodeFault fault && fault.node() == Fault.DATABASE_HOST) {
+			this.database.apply(step);
 		}
 		else if (step.fault() instanceof NodeFault fault) {
 			Node node = this.nodes.get(fault.node() - 1);
@@ -147,11 +143,14 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until all nodes have applied the changes of their lifecycle, and return their
-	 * failures.
+	 * Wait until the database and all nodes have applied the changes of their lifecycle,
+	 * and return their failures.
 	 */
 	List<Violation> awaitChanges() {
-		return this.nodes.stream().flatMap((node) -> node.awaitChanges().stream()).toList();
+		return Stream
+			.concat(this.database.awaitChanges().stream(),
+					this.nodes.stream().flatMap((node) -> node.awaitChanges().stream()))
+			.toList();
 	}
 
 	/**
@@ -164,6 +163,10 @@ final class Cluster implements AutoCloseable {
 			.filter((status) -> !complete.equals(status.reply()))
 			.map((status) -> new Violation(Kind.UNAVAILABLE, "the cluster is not complete: " + status))
 			.toList();
+	}
+
+	long lostCommits() {
+		return this.database.lostCommits().commits();
 	}
 
 	long blockedPackets() {

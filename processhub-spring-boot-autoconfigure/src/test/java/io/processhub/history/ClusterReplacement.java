@@ -104,7 +104,7 @@ record ClusterReplacement(Instant time, List<String> members) {
 				.stream()
 				.anyMatch((block) -> block.to() == Fault.DATABASE_HOST && isOn(block.from(), member));
 		}
-		return fault.type() == FaultType.DATABASE_CRASH;
+		return fault.type() == FaultType.DATABASE_CRASH || fault.type() == FaultType.SYNC_PROMOTION;
 	}
 
 	private static boolean silences(Fault fault, String member, Collection<String> alive) {

@@ -61,7 +61,7 @@ final class DeliveryHistory {
 		if (scheduled > 1 || delivered > 1) {
 			return Kind.DUPLICATED;
 		}
-		if (scheduled == 0 && (operation.isAcknowledged() || delivered > 0)) {
+		if (scheduled == 0 && (operation.isDurable() || delivered > 0)) {
 			return Kind.LOST;
 		}
 		return (delivered < scheduled) ? Kind.OVERDUE : null;

@@ -49,6 +49,13 @@ class DeliveryHistoryTests {
 	}
 
 	@Test
+	void requestWhoseCommitWasLostMustNotBeDelivered() {
+		this.history.request(7, new Operation("request", 0, 1, "7", Operation.Fate.LOST));
+		assertThat(this.history.check(List.of(), List.of())).isEmpty();
+		assertThat(this.history.check(List.of(), List.of(7L))).extracting(Violation::kind).containsExactly(Kind.LOST);
+	}
+
+	@Test
 	void deliveryThatWasNeverRequestedIsUnexpected() {
 		assertThat(this.history.check(List.of(), List.of(7L))).extracting(Violation::kind)
 			.containsExactly(Kind.UNEXPECTED);

@@ -38,7 +38,8 @@ sealed interface Fault {
 	}
 
 	/**
-	 * A JVM is paused, or a JVM or the database server ends and is started again.
+	 * A JVM is paused, or a JVM or the database server ends and is started again or
+	 * replaced.
 	 */
 	record NodeFault(FaultType type, int node) implements Fault {
 

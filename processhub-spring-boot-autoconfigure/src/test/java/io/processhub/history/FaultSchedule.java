@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,6 +39,16 @@ final class FaultSchedule {
 
 	private static final int SHORTEST_FAULT = 2;
 
+	private static final int SHORTEST_ROUND = 50;
+
+	private static final int LONGEST_ROUND = 130;
+
+	/**
+	 * The second from which a standby is held back at the earliest, so that it already
+	 * has rows of the round.
+	 */
+	private static final int EARLIEST_PROMOTION = 8;
+
 	private final Random random;
 
 	private final int seconds;
@@ -60,6 +71,23 @@ final class FaultSchedule {
 		this.seconds = seconds;
 		this.nodes = IntStream.rangeClosed(1, nodes).boxed().toList();
 		this.mayLoseMemory = shuffledNodes().subList(0, Math.min(backupCount, nodes));
+	}
+
+	/**
+	 * Draw the steps of each round of a run.
+	 */
+	static List<List<Step>> drawRounds(HistorySettings settings) {
+		// The first values of generators with neighbouring seeds would be almost equal
+		Random random = new Random(new SplittableRandom(settings.seed()).nextLong());
+		List<List<Step>> rounds = new ArrayList<>();
+		int remaining = settings.seconds();
+		while (remaining > 0) {
+			int drawn = random.nextInt(SHORTEST_ROUND, LONGEST_ROUND);
+			int seconds = (remaining - drawn < SHORTEST_ROUND) ? remaining : drawn;
+			rounds.add(draw(random, settings, seconds));
+			remaining -= seconds;
+		}
+		return rounds;
 	}
 
 	/**
@@ -115,6 +143,8 @@ final class FaultSchedule {
 			case DATABASE_CUT -> addLinks(type, start, links(one, List.of(Fault.DATABASE_HOST), Traffic.DROP_ALL));
 			case DATABASE_OUTAGE -> addLinks(type, start, links(all, List.of(Fault.DATABASE_HOST), Traffic.DROP_ALL));
 			case DATABASE_CRASH -> addNodeFault(type, start, List.of(Fault.DATABASE_HOST));
+			case SYNC_PROMOTION, ASYNC_PROMOTION -> addNodeFault(type,
+					Math.max(start, Math.min(EARLIEST_PROMOTION, this.seconds / 2)), List.of(Fault.DATABASE_HOST));
 			case PAUSE -> addNodeFault(type, start, all);
 			case KILL, RESTART -> addNodeFault(type, start, all.stream().filter(this::mayEnd).toList());
 		}

@@ -71,9 +71,10 @@ class FaultScheduleTests {
 				}
 			}
 		}
-		// There is only one database server
-		assertThat(pairs).doesNotContain(List.of(FaultType.DATABASE_CRASH, FaultType.DATABASE_CRASH))
-			.hasSize(FaultType.values().length * FaultType.values().length - 1);
+		// There is only one primary database server
+		Set<FaultType> ofServer = Set.of(FaultType.DATABASE_CRASH, FaultType.SYNC_PROMOTION, FaultType.ASYNC_PROMOTION);
+		assertThat(pairs).noneMatch(ofServer::containsAll)
+			.hasSize(FaultType.values().length * FaultType.values().length - ofServer.size() * ofServer.size());
 	}
 
 	@Test
@@ -81,7 +82,8 @@ class FaultScheduleTests {
 		HistorySettings settings = new HistorySettings(0, SECONDS, 2, 1, Setup.DATABASE.defaultFaults(),
 				Setup.DATABASE);
 		Set<FaultType> keepTogether = Set.of(FaultType.DATABASE_CUT, FaultType.DATABASE_OUTAGE,
-				FaultType.DATABASE_CRASH, FaultType.MESSAGE_PORT, FaultType.KILL, FaultType.RESTART);
+				FaultType.DATABASE_CRASH, FaultType.SYNC_PROMOTION, FaultType.MESSAGE_PORT, FaultType.KILL,
+				FaultType.RESTART);
 		Set<FaultType> drawn = new HashSet<>();
 		for (int seed = 0; seed < 200; seed++) {
 			List<FaultType> types = FaultSchedule.draw(new Random(seed), settings, SECONDS)
@@ -93,7 +95,7 @@ class FaultScheduleTests {
 					FaultType.RESTART);
 			drawn.addAll(types);
 		}
-		assertThat(drawn).isEqualTo(EnumSet.complementOf(EnumSet.of(FaultType.BRIDGE)));
+		assertThat(drawn).isEqualTo(EnumSet.complementOf(EnumSet.of(FaultType.BRIDGE, FaultType.ASYNC_PROMOTION)));
 	}
 
 	private static List<Step> draw(long seed, int nodes, int backupCount) {

@@ -66,6 +66,19 @@ enum FaultType {
 	DATABASE_CRASH,
 
 	/**
+	 * The synchronous standby of the database receives nothing, and some of the commits
+	 * that wait for it are cancelled. At the end, the primary is killed and the standby
+	 * is promoted.
+	 */
+	SYNC_PROMOTION,
+
+	/**
+	 * The standby receives nothing, and commits do not wait for it. At the end, the
+	 * primary is killed and the standby is promoted, so that those commits are lost.
+	 */
+	ASYNC_PROMOTION,
+
+	/**
 	 * A JVM is suspended with SIGSTOP.
 	 */
 	PAUSE,
@@ -78,6 +91,10 @@ enum FaultType {
 	/**
 	 * A JVM shuts down gracefully after SIGTERM.
 	 */
-	RESTART
+	RESTART;
+
+	boolean isPromotion() {
+		return this == SYNC_PROMOTION || this == ASYNC_PROMOTION;
+	}
 
 }

@@ -35,8 +35,9 @@ import io.processhub.kill.NodeConsole;
 		DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class,
 		ProcessStoreAutoConfiguration.class, ProcessHubAutoConfiguration.class })
 @Import({ ListProcess.InCluster.class, ListProcess.InStore.class, ListProcess.Passivating.class,
-		DeliveryProcess.ClusterTimer.class, DeliveryProcess.StoreTimer.class, DeliveryProcess.PassivatingTimer.class,
-		DeliveryProcess.Account.class, WorkflowProcess.class, WorkflowProcess.Warehouse.class, WorkflowTasks.class })
+		ListProcess.WithLedger.class, DeliveryProcess.ClusterTimer.class, DeliveryProcess.StoreTimer.class,
+		DeliveryProcess.PassivatingTimer.class, DeliveryProcess.Account.class, WorkflowProcess.class,
+		WorkflowProcess.Warehouse.class, WorkflowTasks.class })
 @EnableTransactionManagement(proxyTargetClass = true)
 final class HistoryApplication {
 

@@ -14,9 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -44,10 +42,6 @@ final class HistoryRun {
 	 * The time after the last fault within which everything must be available again.
 	 */
 	private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
-
-	private static final int SHORTEST_ROUND = 50;
-
-	private static final int LONGEST_ROUND = 130;
 
 	private static final int EXAMPLES = 6;
 
@@ -125,15 +119,11 @@ final class HistoryRun {
 	private void run() throws IOException {
 		this.tables.create();
 		awaitCompleteCluster();
-		// The first values of generators with neighbouring seeds would be almost equal
-		Random random = new Random(new SplittableRandom(this.settings.seed()).nextLong());
-		int remaining = this.settings.seconds();
-		while (remaining > 0 && this.violations.isEmpty()) {
-			int drawn = random.nextInt(SHORTEST_ROUND, LONGEST_ROUND);
-			int seconds = (remaining - drawn < SHORTEST_ROUND) ? remaining : drawn;
-			this.schedule = FaultSchedule.draw(random, this.settings, seconds);
-			runRound();
-			remaining -= seconds;
+		for (List<Step> steps : FaultSchedule.drawRounds(this.settings)) {
+			if (this.violations.isEmpty()) {
+				this.schedule = steps;
+				runRound();
+			}
 		}
 		if (this.violations.isEmpty() && this.workflowCount == 0) {
 			this.violations.add(new Violation(Violation.Kind.UNAVAILABLE, "no workflow could be started"));
@@ -143,10 +133,15 @@ final class HistoryRun {
 	private void runRound() throws IOException {
 		this.journal.event("Round %d", ++this.round);
 		String suffix = "-" + this.round + "-";
-		WorkflowWorkload workflows = new WorkflowWorkload(this.cluster.nodes(), this.tables, suffix);
+		// Only the workflows that are in progress are exposed to lost commits
+		Duration pause = Duration.ofMillis(this.settings.faults().contains(FaultType.ASYNC_PROMOTION) ? 600 : 2000);
+		WorkflowWorkload workflows = new WorkflowWorkload(this.cluster.nodes(), this.tables, suffix, pause);
 		List<Workload> inMemory = createClusterWorkloads(suffix);
 		List<Workload> workloads = new ArrayList<>(inMemory);
 		workloads.addAll(createStoreWorkloads(suffix, workflows));
+		if (this.settings.hasPromotions()) {
+			workloads.add(new LedgerWorkload(this.cluster.nodes(), this.cluster.dataSource(), "ledger" + suffix));
+		}
 		long deadline;
 		Instant start;
 		try (Load load = new Load()) {
@@ -255,9 +250,11 @@ final class HistoryRun {
 
 	private String report() {
 		StringBuilder report = new StringBuilder(
-				"%d violations in %d rounds with %d faults; %s; %d workflows; %d packets blocked; %d new clusters%n"
+				("%d violations in %d rounds with %d faults; %s; %d workflows; %d packets blocked; %d new clusters; "
+						+ "%d commits lost, during %d acknowledged requests%n")
 					.formatted(this.violations.size(), this.round, this.faults, this.journal.statistics(),
-							this.workflowCount, this.cluster.blockedPackets(), this.replacements));
+							this.workflowCount, this.cluster.blockedPackets(), this.replacements,
+							this.cluster.lostCommits(), this.journal.lostReplies()));
 		if (!this.violations.isEmpty()) {
 			this.violations.forEach(this.journal::record);
 			this.violations.stream()

@@ -44,6 +44,10 @@ record HistorySettings(long seed, int seconds, int nodes, int backupCount, List<
 				setup);
 	}
 
+	boolean hasPromotions() {
+		return this.faults.stream().anyMatch(FaultType::isPromotion);
+	}
+
 	/**
 	 * Return the JVM options that repeat the run.
 	 */

@@ -11,12 +11,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.util.FileSystemUtils;
+
+import io.processhub.history.FaultSchedule.Step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +37,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * must have {@linkplain WorkflowHistory ended with the right result}.
  * <p>
  * Only a {@link ClusterReplacement} may lose changes, and only those of {@code CLUSTER}
- * processes.
+ * processes. Only an {@link FaultType#ASYNC_PROMOTION} may lose changes of {@code STORE}
+ * processes, and only those whose {@linkplain LostCommits commits} the standby lacks.
  * <p>
  * The seed determines the faults, but not the requests that are in flight when they
  * happen.
@@ -44,11 +49,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class HistoryTests {
 
+	private static final List<FaultType> PROMOTIONS = List.of(FaultType.SYNC_PROMOTION, FaultType.ASYNC_PROMOTION);
+
 	@Test
 	void acknowledgedChangesSurviveRandomFaults() throws IOException {
 		HistorySettings settings = HistorySettings.fromSystemProperties();
-		Path directory = Path.of("target", "history", "seed-%d-nodes-%d".formatted(settings.seed(), settings.nodes()))
-			.toAbsolutePath();
+		run(settings, "seed-%d-nodes-%d".formatted(settings.seed(), settings.nodes()));
+	}
+
+	@Test
+	void promotionsLoseOnlyTheCommitsThatAnAsynchronousStandbyLacks() throws IOException {
+		HistorySettings settings = LongStream.iterate(1, (seed) -> seed + 1)
+			.mapToObj((seed) -> new HistorySettings(seed, 30, 2, 1, PROMOTIONS, Setup.DATABASE))
+			.filter(HistoryTests::hasEachPromotionOnce)
+			.findFirst()
+			.orElseThrow();
+		assertThat(run(settings, "promotions"))
+			.containsPattern("; [1-9]\\d* commits lost, during [1-9]\\d* acknowledged requests");
+	}
+
+	/**
+	 * Return whether both faults occur, and last long enough for calls and heartbeats to
+	 * time out. The time between them lets the cluster recover.
+	 */
+	private static boolean hasEachPromotionOnce(HistorySettings settings) {
+		List<Step> steps = FaultSchedule.drawRounds(settings).getFirst();
+		return steps.stream().filter(Step::starts).map((step) -> step.fault().type()).toList().equals(PROMOTIONS)
+				&& IntStream.range(1, steps.size())
+					.allMatch((i) -> steps.get(i).second() - steps.get(i - 1).second() >= 7);
+	}
+
+	/**
+	 * Run the test, and return its report.
+	 */
+	private static String run(HistorySettings settings, String name) throws IOException {
+		Path directory = Path.of("target", "history", name).toAbsolutePath();
 		FileSystemUtils.deleteRecursively(directory);
 		Files.createDirectories(directory);
 		List<String> command = command(settings, directory);
@@ -64,6 +99,7 @@ class HistoryTests {
 			.withFailMessage("%sRepeat the faults with %s%nThe history and the logs of the nodes are in %s", report,
 					options, directory)
 			.isZero();
+		return report;
 	}
 
 	private static List<String> command(HistorySettings settings, Path directory) {

@@ -24,6 +24,8 @@ final class Journal implements AutoCloseable {
 
 	private final LongAdder acknowledged = new LongAdder();
 
+	private final LongAdder lost = new LongAdder();
+
 	Journal(Path file) throws IOException {
 		this.file = new PrintWriter(Files.newBufferedWriter(file), true);
 	}
@@ -35,6 +37,7 @@ final class Journal implements AutoCloseable {
 	void record(Operation operation) {
 		this.requests.increment();
 		this.acknowledged.add(operation.isAcknowledged() ? 1 : 0);
+		this.lost.add((operation.isAcknowledged() && operation.fate() == Operation.Fate.LOST) ? 1 : 0);
 		this.file.println(operation.description());
 	}
 
@@ -49,6 +52,13 @@ final class Journal implements AutoCloseable {
 		String line = now() + " " + format.formatted(arguments);
 		this.file.println(line);
 		System.out.println(line);
+	}
+
+	/**
+	 * Return the number of replies from a database whose commits were then lost.
+	 */
+	long lostReplies() {
+		return this.lost.sum();
 	}
 
 	String statistics() {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.processhub.history.Operation.Fate;
 import io.processhub.history.Violation.Kind;
 
 /**
@@ -22,6 +23,10 @@ import io.processhub.history.Violation.Kind;
  * The reply to an append starts with the index of the value. The reply to a read starts
  * with the size and the {@link #digest digest} of the list, which keeps the history
  * small.
+ * <p>
+ * The database has the last word. An append whose commit it has {@linkplain Fate#LOST
+ * lost} must not come back from the memory of a node, and all other operations must be
+ * linearizable without it.
  */
 final class ListHistory {
 
@@ -123,9 +128,12 @@ final class ListHistory {
 		void append(long value, Operation operation) {
 			Integer index = this.indexes.get(value);
 			if (index == null) {
-				if (operation.isAcknowledged()) {
+				if (operation.isDurable()) {
 					report(Kind.LOST, "lacks the value of %s", operation);
 				}
+			}
+			else if (operation.isAcknowledged() && operation.fate() == Fate.LOST) {
+				report(Kind.UNEXPECTED, "has the value of %s, whose commit the database has lost", operation);
 			}
 			else if (operation.isAcknowledged() && operation.number(0) != index) {
 				report(Kind.REORDERED, "has the value of %s at %d", operation, index);
@@ -142,13 +150,27 @@ final class ListHistory {
 			Operation operation = read.operation();
 			int size = (int) operation.number(0);
 			if (size >= this.digests.length || this.digests[size] != operation.number(1)) {
-				report(Kind.LOST, "does not start with the values that %s returned", operation);
+				if (operation.isDurable() && !(read.mayBeStale() && followsLostAppend(operation))) {
+					report(Kind.LOST, "does not start with the values that %s returned", operation);
+				}
 				return;
 			}
-			this.witnesses.add(new Witness(operation, size));
+			if (operation.isDurable()) {
+				this.witnesses.add(new Witness(operation, size));
+			}
 			if (!read.mayBeStale()) {
 				this.claims.add(new Claim(operation, size, Kind.STALE));
 			}
+		}
+
+		/**
+		 * Return whether an instance that has not reloaded yet can have a lost value.
+		 */
+		private boolean followsLostAppend(Operation read) {
+			return ListHistory.this.appends.entrySet()
+				.stream()
+				.anyMatch((append) -> append.getValue().fate() != Fate.KEPT
+						&& append.getValue().sent() < read.completed() && !this.indexes.containsKey(append.getKey()));
 		}
 
 		/**

@@ -10,6 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+import io.processhub.history.Operation.Fate;
 import io.processhub.history.Violation.Kind;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -121,6 +122,24 @@ class ListHistoryTests {
 		failedAppend(4, 5, 20);
 		this.history.read(operation(6, 7, summary(10L, 20L)), true);
 		assertThat(check(10L)).containsExactly(Kind.LOST);
+	}
+
+	@Test
+	void appendWhoseCommitWasLostMustStayLost() {
+		append(0, 1, 10, 0);
+		this.history.append(20, new Operation("request", 2, 3, "1 on n1", Fate.LOST));
+		this.history.read(new Operation("request", 4, 5, summary(10L, 20L), Fate.LOST), false);
+		assertThat(check(10L)).isEmpty();
+		assertThat(check(10L, 20L)).containsExactly(Kind.UNEXPECTED);
+	}
+
+	@Test
+	void onlyAReadOnlyHandlerMayReturnALostValueAfterThePromotion() {
+		this.history.append(10, new Operation("request", 0, 1, "0 on n1", Fate.UNCERTAIN));
+		this.history.read(operation(2, 3, summary(10L)), true);
+		assertThat(check()).isEmpty();
+		read(4, 5, 10L);
+		assertThat(check()).containsExactly(Kind.LOST);
 	}
 
 	@Test

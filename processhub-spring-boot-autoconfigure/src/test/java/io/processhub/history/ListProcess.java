@@ -8,6 +8,11 @@ package io.processhub.history;
 import java.util.ArrayList;
 import java.util.List;
 
+import javax.sql.DataSource;
+
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Transactional;
+
 import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
@@ -80,6 +85,28 @@ abstract class ListProcess {
 
 	@HubProcess(value = "idle-list", onDemand = "idle-list-*", durable = Durability.STORE, idle = "1s")
 	static class Passivating extends ListProcess {
+
+	}
+
+	/**
+	 * The process of a {@link LedgerWorkload}.
+	 */
+	@HubProcess(value = "ledger", onDemand = "ledger-*", durable = Durability.STORE)
+	static class WithLedger extends ListProcess {
+
+		private final JdbcClient jdbc;
+
+		WithLedger(DataSource dataSource) {
+			this.jdbc = JdbcClient.create(dataSource);
+		}
+
+		@Override
+		@OnMessage
+		@Transactional
+		String append(Append append, ProcessContext context) {
+			this.jdbc.sql("INSERT INTO LEDGER VALUES (?, ?)").params(context.id(), append.value()).update();
+			return super.append(append, context);
+		}
 
 	}
 

@@ -48,6 +48,8 @@ final class Node {
 
 	private final Journal journal;
 
+	private final LostCommits lostCommits;
+
 	private final ExecutorService lifecycle = Executors.newSingleThreadExecutor();
 
 	private final List<Violation> violations = new CopyOnWriteArrayList<>();
@@ -56,11 +58,12 @@ final class Node {
 
 	private volatile @Nullable NodeJvm jvm;
 
-	Node(String name, Supplier<List<String>> command, Path log, Journal journal) {
+	Node(String name, Supplier<List<String>> command, Path log, Journal journal, LostCommits lostCommits) {
 		this.name = name;
 		this.command = command;
 		this.log = log;
 		this.journal = journal;
+		this.lostCommits = lostCommits;
 	}
 
 	void start() {
@@ -171,8 +174,10 @@ final class Node {
 		}
 		long completed = System.nanoTime();
 		String description = "%s..%s %s %s -> %s".formatted(time, Journal.now(), this.name, request, outcome);
+		boolean stored = words.length > 1 && !words[1].toString().startsWith("cluster-");
 		Operation operation = new Operation(
-				description.substring(0, Math.min(description.length(), LONGEST_DESCRIPTION)), sent, completed, reply);
+				description.substring(0, Math.min(description.length(), LONGEST_DESCRIPTION)), sent, completed, reply,
+				stored ? this.lostCommits.fateOf(sent, completed) : Operation.Fate.KEPT);
 		this.journal.record(operation);
 		return operation;
 	}

@@ -19,8 +19,14 @@ import org.springframework.util.Assert;
  * @param sent the {@link System#nanoTime()} before the request was sent
  * @param completed the {@link System#nanoTime()} after the outcome was known
  * @param reply the reply, or {@code null} if the request failed or timed out
+ * @param fate what the promotion of an asynchronous standby does to the changes of the
+ * request
  */
-record Operation(String description, long sent, long completed, @Nullable String reply) {
+record Operation(String description, long sent, long completed, @Nullable String reply, Fate fate) {
+
+	Operation(String description, long sent, long completed, @Nullable String reply) {
+		this(description, sent, completed, reply, Fate.KEPT);
+	}
 
 	Instant sentAt() {
 		return Instant.now().minusNanos(System.nanoTime() - this.sent);
@@ -28,6 +34,14 @@ record Operation(String description, long sent, long completed, @Nullable String
 
 	boolean isAcknowledged() {
 		return this.reply != null;
+	}
+
+	/**
+	 * Return whether the request was acknowledged, and the database cannot have lost its
+	 * changes.
+	 */
+	boolean isDurable() {
+		return isAcknowledged() && this.fate == Fate.KEPT;
 	}
 
 	/**
@@ -45,6 +59,25 @@ record Operation(String description, long sent, long completed, @Nullable String
 	@Override
 	public String toString() {
 		return "[" + this.description + "]";
+	}
+
+	enum Fate {
+
+		/**
+		 * The database keeps what it has committed.
+		 */
+		KEPT,
+
+		/**
+		 * The request was in flight while the standby was being held back or promoted.
+		 */
+		UNCERTAIN,
+
+		/**
+		 * The request began and ended while the standby received nothing.
+		 */
+		LOST
+
 	}
 
 }

@@ -23,11 +23,15 @@ enum Setup {
 	 */
 	DATABASE;
 
+	/**
+	 * Return the faults after which the setup loses nothing.
+	 */
 	List<FaultType> defaultFaults() {
-		return Stream.of(FaultType.values())
-			.filter((type) -> this == DATABASE
-					|| (type != FaultType.DATABASE_OUTAGE && type != FaultType.DATABASE_CRASH))
-			.toList();
+		return Stream.of(FaultType.values()).filter((type) -> switch (type) {
+			case ASYNC_PROMOTION -> false;
+			case DATABASE_OUTAGE, DATABASE_CRASH, SYNC_PROMOTION -> this == DATABASE;
+			default -> true;
+		}).toList();
 	}
 
 }

@@ -26,7 +26,7 @@ record WorkflowHistory(Operation begin, State state, List<Effect> effects) {
 		if (this.state.starts() > 1) {
 			return List.of(violation(Kind.DUPLICATED, "start"));
 		}
-		if (this.state.starts() == 0 && this.begin.isAcknowledged()) {
+		if (this.state.starts() == 0 && this.begin.isDurable()) {
 			return List.of(violation(Kind.LOST, "start"));
 		}
 		if (this.state.starts() == 0 && this.effects.isEmpty()) {

@@ -35,22 +35,25 @@ final class WorkflowWorkload implements Workload {
 
 	private final String prefix;
 
+	private final Duration meanPause;
+
 	private final List<String> warehouses;
 
 	private final AtomicInteger count = new AtomicInteger();
 
 	private final Map<String, Operation> begins = new ConcurrentHashMap<>();
 
-	WorkflowWorkload(List<Node> nodes, WorkflowTables tables, String suffix) {
+	WorkflowWorkload(List<Node> nodes, WorkflowTables tables, String suffix, Duration meanPause) {
 		this.nodes = nodes;
 		this.tables = tables;
+		this.meanPause = meanPause;
 		this.prefix = "workflow" + suffix;
 		this.warehouses = IntStream.range(0, WAREHOUSES).mapToObj((index) -> "warehouse" + suffix + index).toList();
 	}
 
 	@Override
 	public List<Client> clients(Node node) {
-		return List.of(new Client(Duration.ofSeconds(2), (random) -> begin(node, random.nextInt(1, 10))));
+		return List.of(new Client(this.meanPause, (random) -> begin(node, random.nextInt(1, 10))));
 	}
 
 	private void begin(Node node, int timeoutSeconds) {

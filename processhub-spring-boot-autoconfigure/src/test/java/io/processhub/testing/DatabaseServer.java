@@ -83,12 +83,11 @@ public final class DatabaseServer implements AutoCloseable {
 		String data = directory.resolve("data").toString();
 		finish(as("postgres", programs.resolve("initdb").toString(), "-D", data, "-U", "postgres", "-A", "trust", "-E",
 				"UTF8", "--locale=C"));
-		append(Path.of(data, "pg_hba.conf"), "host all all samenet trust\n");
-		return startPostgresql(programs, directory, address);
+		append(Path.of(data, "pg_hba.conf"), "host all,replication all samenet trust\n");
+		return startPostgresql(programs, directory, address, FreePorts.next());
 	}
 
-	private static DatabaseServer startPostgresql(Path programs, Path directory, String address) {
-		int port = FreePorts.next();
+	private static DatabaseServer startPostgresql(Path programs, Path directory, String address, int port) {
 		String data = directory.resolve("data").toString();
 		// Keepalives free the connection slots of clients that have vanished
 		return new DatabaseServer(directory, "jdbc:postgresql://" + address + ":" + port + "/postgres?user=postgres",
@@ -202,12 +201,20 @@ public final class DatabaseServer implements AutoCloseable {
 	 * {@code SELECT PG_PROMOTE()}.
 	 */
 	public DatabaseServer standby() {
+		return standby(FreePorts.next());
+	}
+
+	/**
+	 * Start a {@link #standby() standby} on a given port of this server's address.
+	 */
+	public DatabaseServer standby(int port) {
+		String address = URI.create(this.url.substring("jdbc:".length())).getHost();
 		Path programs = installedPostgresql();
 		Path directory = directoryOf("postgres");
 		finish(as("postgres", programs.resolve("pg_basebackup").toString(), "--no-sync", "--checkpoint=fast",
-				"--write-recovery-conf", "-h", "127.0.0.1", "-p", "" + port(), "-U", "postgres", "-D",
+				"--write-recovery-conf", "-h", address, "-p", "" + port(), "-U", "postgres", "-D",
 				directory.resolve("data").toString()));
-		return startPostgresql(programs, directory, "127.0.0.1");
+		return startPostgresql(programs, directory, address, port);
 	}
 
 	/**
