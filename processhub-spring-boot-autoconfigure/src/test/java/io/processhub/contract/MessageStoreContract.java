@@ -422,11 +422,13 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 	void commitNeedsItsBaseAndItsRequiredMessages() {
 		WorkflowMessageStore workflows = optional(messages(), WorkflowMessageStore.class);
 		takeUnder(10, "a");
+		add(message("a", "first"), message("a", "second"));
+		workflows.remove(this.hub, waiting("a").stream().map((each) -> HandledMessage.of(each, null)).toList());
 		add(message("a", "present"), message("a", "lost"));
 		List<StoredMessage> read = waiting("a");
 		assumeSupported(workflows, read.get(0).stamp() != 0, "stamps");
 		workflows.drop(this.hub, read.get(1).id());
-		Change present = new Change(1, HandledMessage.of(read.get(0), NOW).withRequired(true));
+		Change present = new Change(1, HandledMessage.of(read.get(0), null).withRequired(true));
 		Change lost = new Change(1, HandledMessage.of(read.get(1), null).withRequired(true));
 		Change sent = new Change(1, message("b", "sent"));
 		assertThatExceptionOfType(MissingMessageException.class)

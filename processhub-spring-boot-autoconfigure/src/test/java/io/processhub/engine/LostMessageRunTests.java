@@ -6,6 +6,7 @@
 package io.processhub.engine;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import io.processhub.MessageStatus;
 import io.processhub.SendOptions;
 import io.processhub.annotation.Durability;
 import io.processhub.store.MessagePolicy;
+import io.processhub.store.NewMessage;
 import io.processhub.store.WorkflowMessageStore;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.OnDemand;
@@ -147,6 +149,22 @@ class LostMessageRunTests {
 		advance(90);
 		assertThat(messages(MessageStatus.FAILED)).isEmpty();
 		assertThat(this.begun).containsExactly("innocent");
+	}
+
+	@Test
+	void startOfALostMessageIsNotRecordedForTheMessageThatGetsItsId() {
+		WorkflowMessageStore store = (WorkflowMessageStore) this.cluster.spyOnMessages();
+		restart();
+		Runnable restore = this.cluster.store.backUp("test");
+		send("p1", "lost");
+		advance(1);
+		willAnswer((invocation) -> {
+			restore.run();
+			store.add("test", List.of(new NewMessage("absent", null, "Text", new byte[1], Instant.EPOCH, null)));
+			throw new IllegalStateException("The connection is broken");
+		}).willCallRealMethod().given(store).replaceErrors(any(), any());
+		restart();
+		assertThat(messages(MessageStatus.WAITING)).singleElement().extracting(MessageInfo::error).isNull();
 	}
 
 	@Test

@@ -88,7 +88,7 @@ final class BatchDelivery {
 	private CompletionStage<Boolean> deliverRecorded(List<StoredMessage> batch, Map<Long, RunRecord> records) {
 		long last = batch.getLast().id();
 		CompletableFuture<Boolean> finished = new CompletableFuture<>();
-		RecordedRun recorded = new RecordedRun(this.lostRuns, last, LostRuns.MAX_RUNS, finished);
+		RecordedRun recorded = new RecordedRun(this.lostRuns, batch.getLast(), LostRuns.MAX_RUNS, finished);
 		this.run = recorded;
 		CompletionStage<Boolean> stored = prepare(batch);
 		recorded.begin(Objects.requireNonNull(records.get(last)), false).whenCompleteAsync((admitted, failure) -> {

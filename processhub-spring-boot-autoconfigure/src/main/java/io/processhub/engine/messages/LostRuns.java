@@ -110,7 +110,7 @@ public final class LostRuns {
 		}
 		int declared = type.method().redelivery().maxAttempts();
 		int attempts = (declared > 0) ? declared : this.table.policy().maxAttempts();
-		return new RecordedRun(this, task.id(), Math.max(MIN_RUNS, Math.min(MAX_RUNS, attempts)), finished);
+		return new RecordedRun(this, task.stored(), Math.max(MIN_RUNS, Math.min(MAX_RUNS, attempts)), finished);
 	}
 
 	boolean mayHaveRun(String processId, long id, int inFlight, Duration startDelay) {

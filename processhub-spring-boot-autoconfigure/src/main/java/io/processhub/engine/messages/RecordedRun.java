@@ -13,6 +13,8 @@ import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.store.StoredMessage;
+
 /**
  * A run of a task or a handler whose start is stored before it begins. A start without a
  * result stands for a lost run, or for a run that continues beyond a network partition.
@@ -49,6 +51,8 @@ public final class RecordedRun {
 
 	private final long id;
 
+	private final long stamp;
+
 	private final int limit;
 
 	private final CompletableFuture<Boolean> finished;
@@ -58,9 +62,10 @@ public final class RecordedRun {
 	 * @param limit the number of lost runs after which the message fails
 	 * @param finished completes when the result of the run has been stored
 	 */
-	RecordedRun(LostRuns owner, long id, int limit, CompletableFuture<Boolean> finished) {
+	RecordedRun(LostRuns owner, StoredMessage message, int limit, CompletableFuture<Boolean> finished) {
 		this.owner = owner;
-		this.id = id;
+		this.id = message.id();
+		this.stamp = message.stamp();
 		this.limit = limit;
 		this.finished = finished;
 	}
@@ -176,7 +181,7 @@ public final class RecordedRun {
 
 	private synchronized CompletionStage<Boolean> write(RunRecord record) {
 		CompletionStage<Boolean> written = this.pending
-			.thenCompose((previous) -> this.owner.records.write(this.id, record));
+			.thenCompose((previous) -> this.owner.records.write(this.id, this.stamp, record));
 		this.pending = written;
 		return written;
 	}

@@ -49,15 +49,18 @@ final class RunRecords {
 
 	/**
 	 * Write a record. If its batch fails, the record is retried alone, so that a locked
-	 * row does not hold up other messages.
+	 * row does not hold up other messages. The failure may have been a failover of the
+	 * database, after which the id can belong to another message.
 	 */
-	CompletionStage<Boolean> write(long id, RunRecord record) {
+	CompletionStage<Boolean> write(long id, long stamp, RunRecord record) {
 		Write write = new Write(id, MessageTable.toStorable(record.text()));
 		return this.writes.submit(write)
-			.exceptionallyCompose(
-					(failure) -> this.table.changeWithRetries((store, hub) -> MessageTable.writeError(write.text(),
-							new RunRecord(record.starts(), record.probedAt(), "").text(),
-							(text) -> this.table.workflows().replaceErrors(hub, Map.of(id, text)))));
+			.exceptionallyCompose((failure) -> this.table.changeWithRetries((store, hub) -> {
+				if (this.table.workflows().find(hub, id).filter((message) -> message.stamp() == stamp).isPresent()) {
+					MessageTable.writeError(write.text(), new RunRecord(record.starts(), record.probedAt(), "").text(),
+							(text) -> this.table.workflows().replaceErrors(hub, Map.of(id, text)));
+				}
+			}));
 	}
 
 	/**

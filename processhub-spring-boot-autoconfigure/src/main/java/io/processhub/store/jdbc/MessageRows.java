@@ -8,6 +8,7 @@ package io.processhub.store.jdbc;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,6 +86,12 @@ final class MessageRows {
 
 	private final JournalRows journal;
 
+	/**
+	 * Whether the driver has run a batch without reporting its update counts, as that of
+	 * MariaDB can with {@code useBulkStmts}. Required messages are then looked up.
+	 */
+	private volatile boolean countsUnknown;
+
 	MessageRows(String table, StateRows states, MessageKeys keys, JournalRows journal) {
 		this.table = table;
 		this.states = states;
@@ -129,7 +136,11 @@ final class MessageRows {
 			}
 		}
 		// Remove first, so that a missing message leaves the state unchanged
-		remove(jdbc, only(HandledMessage.class, changes));
+		List<HandledMessage> handled = only(HandledMessage.class, changes);
+		if (this.countsUnknown) {
+			checkRequired(jdbc, hub, handled.stream().filter(HandledMessage::required).toList());
+		}
+		remove(jdbc, handled);
 		if (!newest.isEmpty()) {
 			this.states.replace(jdbc, hub, List.copyOf(newest.values()));
 		}
@@ -138,6 +149,15 @@ final class MessageRows {
 		changes.removeIf(JournalRows::isEntry);
 		addAndCancelTimeouts(jdbc, hub, only(NewMessage.class, changes), joined);
 		return accepted;
+	}
+
+	private void checkRequired(JdbcTemplate jdbc, String hub, List<HandledMessage> required) {
+		Map<Long, Long> stamps = lockUnhandled(jdbc, hub, required.stream().map(HandledMessage::id).sorted().toList());
+		for (HandledMessage message : required) {
+			if (!take(stamps, message)) {
+				throw new MissingMessageException(message.id());
+			}
+		}
 	}
 
 	private static <T> List<T> only(Class<T> type, List<MessageChange> changes) {
@@ -306,13 +326,16 @@ final class MessageRows {
 				+ where, kept.getOrDefault(true, List.of()));
 	}
 
-	private static void remove(JdbcTemplate jdbc, String statement, List<HandledMessage> messages) {
+	private void remove(JdbcTemplate jdbc, String statement, List<HandledMessage> messages) {
 		if (messages.isEmpty()) {
 			return;
 		}
 		int[] counts = jdbc.batchUpdate(statement, messages.stream().map(MessageRows::removalArguments).toList());
 		for (int i = 0; i < counts.length; i++) {
-			if (counts[i] == 0 && messages.get(i).required()) {
+			if (counts[i] == Statement.SUCCESS_NO_INFO) {
+				this.countsUnknown = true;
+			}
+			else if (counts[i] == 0 && messages.get(i).required()) {
 				throw new MissingMessageException(messages.get(i).id());
 			}
 		}
