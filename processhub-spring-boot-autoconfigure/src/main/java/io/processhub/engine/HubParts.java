@@ -30,11 +30,13 @@ import io.processhub.SendOptions;
 import io.processhub.StopReason;
 import io.processhub.cluster.PayloadCodec;
 import io.processhub.directory.ProcessRecord;
+import io.processhub.directory.StoredSpec;
 import io.processhub.engine.control.DeclaredSets;
 import io.processhub.engine.control.FailedReminders;
 import io.processhub.engine.control.IdlePassivator;
 import io.processhub.engine.control.LocalInstances;
 import io.processhub.engine.control.ManualMoves;
+import io.processhub.engine.control.MemoryEvictor;
 import io.processhub.engine.control.NodeCommands;
 import io.processhub.engine.control.ProcessPresence;
 import io.processhub.engine.control.ProcessReset;
@@ -118,6 +120,7 @@ import io.processhub.engine.routing.Router;
 import io.processhub.engine.routing.StreamRequest;
 import io.processhub.engine.rows.DirectoryRestorer;
 import io.processhub.engine.rows.JournalCleaner;
+import io.processhub.engine.rows.LostCommits;
 import io.processhub.engine.rows.OrphanedRowLookup;
 import io.processhub.engine.rows.OrphanedRowRecovery;
 import io.processhub.engine.rows.OutdatedRows;
@@ -125,6 +128,7 @@ import io.processhub.engine.rows.PassivatedProcesses;
 import io.processhub.engine.rows.ProcessExpiry;
 import io.processhub.engine.rows.ProjectedRows;
 import io.processhub.engine.rows.Reprojection;
+import io.processhub.engine.rows.ReturnedRows;
 import io.processhub.engine.rows.SeparateClusterDetector;
 import io.processhub.engine.rows.StateTranscoder;
 import io.processhub.engine.rows.StoreCatalog;
@@ -138,6 +142,7 @@ import io.processhub.engine.streams.StreamTransport;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
+import io.processhub.engine.support.ProcessAdmission;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.MemberListUpdater;
@@ -193,6 +198,8 @@ final class HubParts {
 	final @Nullable MemberListUpdater memberList;
 
 	final ProcessSupervisor supervisor;
+
+	final ProcessAdmission admission;
 
 	final UnreadableStates unreadable;
 
@@ -293,7 +300,13 @@ final class HubParts {
 
 	final SeparateClusterDetector separateClusters;
 
+	final LostCommitListener lossListener = new LostCommitListener(this);
+
+	final LostCommits lostCommits;
+
 	final SupersededInstances superseded;
+
+	final ReturnedRows returnedRows;
 
 	final OrphanedRowRecovery orphanedRows;
 
@@ -316,6 +329,8 @@ final class HubParts {
 	final BatchingProcessCreator creation;
 
 	final IdlePassivator idle;
+
+	final MemoryEvictor evictor;
 
 	final ReminderActivator due;
 
@@ -372,6 +387,7 @@ final class HubParts {
 		this.supervisor = new ProcessSupervisor(settings.hubId(), localNode, settings.supervisor(), codec,
 				this.context.scheduler(), ports.workers(), ports.userThreads(), ports.random(), this::reference,
 				listener, ports.observations(), ports.propagation(), ports.memory());
+		this.admission = new ProcessAdmission(this.context, this.supervisor.memory());
 		HubEnginePlacement placement = settings.placement();
 		NodeTraits traits = new NodeTraits((placement.zone() != null) ? placement.zone() : ports.membership().zone(),
 				placement.labels());
@@ -422,17 +438,22 @@ final class HubParts {
 		this.presence = new ProcessPresence(this.context, this.registry, this.synchronizer, this.sleeping);
 		StateTranscoder states = new StateTranscoder(codec);
 		this.stored = new StoredProcesses(this.context, this.registry, this.directory, this.nodes, this.requests, types,
-				requests, this.busy, this::stateLeft, this.sleeping, states, settings.durability().keepRemoved());
+				requests, this.busy, this::stateLeft, this.sleeping, states, settings.durability().keepRemoved(),
+				this.admission);
 		this.outdatedRows = new OutdatedRows(this.context, this.registry, this.nodes, readiness, requests,
 				(store != null && store.messages() != null) ? store.messages().codec() : null);
 		this.lost = new DirectoryRestorer(this.context, this.registry, this.directory, types, requests);
 		this.separateClusters = new SeparateClusterDetector(this.context, this.registry, this.directory, readiness,
 				requests);
 		Fence rowFence = new Fence(this.supervisor, this.trigger, ports.monitor(), this.separateClusters::rowLost);
+		this.lostCommits = new LostCommits(this.context, this.registry, this.supervisor, this.busy, this.store.saves(),
+				ports.monitor(), this.lossListener);
 		this.superseded = new SupersededInstances(this.context, this.registry, this.supervisor, this.busy, requests,
-				(id, epoch) -> rowFence.stop(id, epoch, StopReason.FENCED));
+				this.lostCommits, (id, epoch) -> rowFence.stop(id, epoch, StopReason.FENCED));
+		this.returnedRows = new ReturnedRows(this.context, this.nodes, this.requests, requests, this.lostCommits,
+				this::activate);
 		this.orphanedRows = new OrphanedRowRecovery(this.context, this.registry, this.synchronizer, this.nodes,
-				readiness, this.trigger, requests, this.lost, this.directory, this.superseded);
+				readiness, this.trigger, requests, this.lost, this.directory, this.superseded, this.returnedRows);
 		this.rowLookup = new OrphanedRowLookup(this.context, this.registry, this.directory, requests,
 				this.orphanedRows);
 		this.absence = new AbsenceCheck(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
@@ -456,6 +477,7 @@ final class HubParts {
 
 		HubEngineDurability durability = settings.durability();
 		StoreStateWriter storeWriter = new StoreStateWriter(this.context, this.supervisor, this.store, rowFence,
+				this.lostCommits, this::isDeletionAnnounced,
 				(target, commits) -> messages().workflows().save(target, commits), ports.monitor(),
 				durability.writers(), durability.batchSize());
 		DirectoryStateWriter directoryWriter = new DirectoryStateWriter(this.context, this.directory, this.synchronizer,
@@ -496,7 +518,8 @@ final class HubParts {
 		LocalStart localStart = new LocalStart(this.context, this.registry, this.directory, this.synchronizer,
 				this.nodes, this.busy, this.supervisor, this.replicas, this.events, activator, removal, replicator,
 				startErrors, this.stored,
-				new DemandCheck(this.context, this.registry, this.directory, this::findDemanded, this::readMessages));
+				new DemandCheck(this.context, this.registry, this.directory, this::findDemanded, this::readMessages),
+				this.admission);
 		this.starter = new Starter(this.context, this.nodes, this.requests, this.events, this.loads, readiness,
 				localStart, startErrors, this.directory);
 		SpecReader specs = new SpecReader(this.context, this.nodes, payloads, strategies.distribution(), this.lookup,
@@ -539,6 +562,7 @@ final class HubParts {
 				readiness, this.commands, this.stopper, specs, this.replacer);
 		this.idle = new IdlePassivator(this.context, this.registry, this.nodes, this.busy, this.supervisor, this.router,
 				this.stored, this.outageCopies, rollback, removal, readiness, this.sleeping);
+		this.evictor = new MemoryEvictor(this.context, readiness, this.supervisor.memory(), this.admission, this.idle);
 		this.due = new ReminderActivator(this.context, this.nodes, readiness, this.commands, this.sleeping);
 		this.restarter = new ProcessRestarter(this.context, this.lookup, this.synchronizer, this.requests, readiness,
 				this.presence, this.commands, this.replacer, this.localInstances);
@@ -613,6 +637,10 @@ final class HubParts {
 		}
 	}
 
+	private boolean isDeletionAnnounced(long messageId) {
+		return this.durable != null && this.durable.deletions().isAnnounced(messageId);
+	}
+
 	private void readMessages(List<String> ids) {
 		if (this.durable != null) {
 			this.durable.reader().read(ids);
@@ -626,6 +654,10 @@ final class HubParts {
 
 	private CompletionStage<?> create(ProcessSpec spec) {
 		return this.creation.create(spec);
+	}
+
+	private CompletionStage<?> activate(List<StoredSpec> specs, long deadline) {
+		return this.commands.activate(specs, deadline);
 	}
 
 	private CompletionStage<Void> reconcile() {

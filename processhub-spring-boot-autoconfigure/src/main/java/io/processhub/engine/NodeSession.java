@@ -16,7 +16,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
@@ -34,6 +33,7 @@ import io.processhub.engine.tasks.TaskDispatcher;
 import io.processhub.engine.view.MemberListUpdater;
 import io.processhub.engine.view.NodeRecord.Status;
 import io.processhub.hook.HookDispatcher;
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.MessagePolicy;
 import io.processhub.strategy.HubView;
 import io.processhub.supervisor.definition.ProcessType;
@@ -45,7 +45,7 @@ import io.processhub.time.Backoff;
  */
 final class NodeSession {
 
-	private static final Log logger = LogFactory.getLog(NodeSession.class);
+	private static final Log logger = EscapingLog.of(NodeSession.class);
 
 	/**
 	 * How long a stopping hub waits for an unresponsive store.
@@ -197,6 +197,7 @@ final class NodeSession {
 				}
 				this.hub.saver.start();
 				this.hub.idle.start();
+				this.hub.evictor.start();
 				this.hub.due.start();
 				this.hub.expiry.start();
 				this.hub.journalCleaner.start();
@@ -392,6 +393,7 @@ final class NodeSession {
 					: CompletableFuture.completedStage(null))
 			.thenCompose((moved) -> {
 				this.hub.reconciler.stop();
+				this.hub.admission.close();
 				this.joined = false;
 				Duration left = TimeLimit.remaining(this.hub.context, from + timeout.toNanos());
 				return handsOver ? this.hub.stateSaver.stopAndSave(left).thenRun(this.hub.stateSaver::logUnsaved)
@@ -494,6 +496,7 @@ final class NodeSession {
 		this.hub.recovery.close();
 		this.joined = false;
 		this.hub.reconciler.stop();
+		this.hub.evictor.stop();
 		this.hub.supervisor.stopPauseDetection();
 		this.membership.close();
 		this.rebalancing.close();

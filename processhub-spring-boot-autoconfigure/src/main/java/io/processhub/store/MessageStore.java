@@ -63,6 +63,8 @@ public interface MessageStore {
 	 * @param commits the commits, of which several may belong to the same process
 	 * @return for each commit, whether it is now durable. If it is not, none of its
 	 * message changes has been applied
+	 * @throws MissingMessageException if a commit has handled a required message that the
+	 * store does not have
 	 */
 	List<Boolean> save(String hub, List<StateCommit> commits);
 
@@ -105,6 +107,18 @@ public interface MessageStore {
 	 * permanently failed
 	 */
 	void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt);
+
+	/**
+	 * {@linkplain #fail(String, long, int, String, Instant) Record a failed attempt} of a
+	 * message that has been read. Has no effect on a message with another
+	 * {@linkplain StoredMessage#stamp() stamp}.
+	 * @param hub the hub id
+	 * @param message the message
+	 * @param attempts the total number of failed attempts
+	 * @param error a description of the exception
+	 * @param retryAt the time of the next attempt, or {@code null} if there is none
+	 */
+	void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt);
 
 	/**
 	 * Change the status of the delayed messages that are due from delayed to waiting, so
@@ -229,6 +243,18 @@ public interface MessageStore {
 	 * @param error a description of the exception, with at most 4,000 characters
 	 */
 	void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts, String error);
+
+	/**
+	 * {@linkplain #replaceWithDeadLetter(String, long, NewMessage, int, String) Replace}
+	 * a message that has been read with a dead letter. Has no effect on a message with
+	 * another {@linkplain StoredMessage#stamp() stamp}.
+	 * @param hub the hub id
+	 * @param replaced the waiting message
+	 * @param message the recipient, the key, the name and the body of the dead letter
+	 * @param attempts the number of failed attempts
+	 * @param error a description of the exception
+	 */
+	void replaceWithDeadLetter(String hub, StoredMessage replaced, NewMessage message, int attempts, String error);
 
 	/**
 	 * {@linkplain #complete Replace} dead letters with their outcomes, in one commit that

@@ -66,21 +66,31 @@ public interface ProcessStore {
 	 * @param hub the hub id
 	 * @param saves the saves, at most one for each process
 	 * @return for each save, in the same order, whether it is now durable; {@code false}
-	 * if the entry does not exist, has another epoch, or was removed
+	 * if the entry does not exist, has another epoch, was removed, or has a revision
+	 * below the {@linkplain StateSave#base() base} of the save
 	 */
 	List<Boolean> save(String hub, List<StateSave> saves);
 
 	/**
 	 * Return the current epochs of the given processes, leaving out those that are
 	 * passivated or removed. The result must reflect every change that has completed
-	 * before this call. When a handler has not changed the state, there is no save that
-	 * could be rejected, so the node uses this method to confirm that it still owns the
-	 * process before it replies.
+	 * before this call.
 	 * @param hub the hub id
 	 * @param ids the process ids
 	 * @return the epochs by process id
 	 */
 	Map<String, Long> runningEpochs(String hub, Collection<String> ids);
+
+	/**
+	 * Return the versions of entries. The result must reflect every change that has
+	 * completed before this call. When a handler has not changed the state, there is no
+	 * save that could be rejected, so the node uses this method to confirm that it still
+	 * owns the process, and that the store has lost none of its saves, before it replies.
+	 * @param hub the hub id
+	 * @param ids the process ids
+	 * @return the versions by process id, for the processes that have an entry
+	 */
+	Map<String, EntryVersion> versions(String hub, Collection<String> ids);
 
 	/**
 	 * Return the current transaction of the calling thread, if state can be saved in it.
@@ -106,6 +116,16 @@ public interface ProcessStore {
 	 * @param requests the processes
 	 */
 	void remove(String hub, List<RemoveRequest> requests);
+
+	/**
+	 * {@linkplain #remove Remove} processes, and report the tombstones. If the entry of
+	 * such a process turns up again, the store has lost commits, and the process
+	 * continues.
+	 * @param hub the hub id
+	 * @param requests the processes
+	 * @return the requests whose entry is now a tombstone of their incarnation
+	 */
+	List<RemoveRequest> removeAndConfirm(String hub, List<RemoveRequest> requests);
 
 	/**
 	 * Passivate processes. A passivated process keeps its state, but is not started after

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
+import io.processhub.memory.EvictionCandidate;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.state.ProcessResult;
 import io.processhub.supervisor.CellPhase.Phase;
@@ -59,6 +60,20 @@ final class Cell extends StoppableCell {
 	 * that passivation is never early. Only maintained for on-demand processes.
 	 */
 	private int lastActiveAt;
+
+	/**
+	 * Whether the process was started for a reminder or a durable message.
+	 */
+	private boolean woken;
+
+	/**
+	 * Whether the process has handled anything other than reminders and durable messages.
+	 */
+	private boolean called;
+
+	private boolean handledAny;
+
+	private @Nullable Runnable onFirstMessage;
 
 	/**
 	 * Whether message handling is blocked, because another instance took over the process
@@ -641,6 +656,53 @@ final class Cell extends StoppableCell {
 	}
 
 	/**
+	 * Record that the process is about to handle a message. The tick of a timer does not
+	 * postpone the passivation.
+	 * @param nanos the current value of the monotonic clock
+	 */
+	void recordActivity(Envelope message, long nanos) {
+		this.called |= !(message instanceof ReminderTick || message instanceof DurableDelivery);
+		if (!(message instanceof InstanceTimer)) {
+			recordActivity(nanos);
+		}
+		if (!this.handledAny) {
+			Runnable listener;
+			synchronized (this) {
+				this.handledAny = true;
+				listener = this.onFirstMessage;
+				this.onFirstMessage = null;
+			}
+			if (listener != null) {
+				listener.run();
+			}
+		}
+	}
+
+	void markWoken(Runnable onFirstMessage) {
+		synchronized (this) {
+			this.woken = true;
+			if (!this.handledAny) {
+				this.onFirstMessage = onFirstMessage;
+				return;
+			}
+		}
+		onFirstMessage.run();
+	}
+
+	synchronized boolean hasWaitingMessages() {
+		return !isEmpty();
+	}
+
+	/**
+	 * Return whether a stored process is active only because of reminders and durable
+	 * messages.
+	 */
+	synchronized boolean isWokenOnly() {
+		Instance running = instance();
+		return this.woken && !this.called && running != null && !running.hasTimers() && !running.hasSubscribers();
+	}
+
+	/**
 	 * Return whether the process has been idle for long enough to be passivated. A
 	 * process whose reminders exist only in memory is never passivated.
 	 * @param now the current value of the monotonic clock
@@ -653,10 +715,35 @@ final class Cell extends StoppableCell {
 		}
 		Duration idle = onDemand.idleTime(spec(), running.hasTimers(),
 				reminders().get(ProcessResult.REMINDER_NAME) != null);
+		if (idle != null && isWokenOnly()) {
+			idle = OnDemand.idleTimeAfterWake(idle, reminders(), this.context.scheduler.sharedTimeMillis());
+		}
 		int ticks = (int) Math.floorDiv(now, NANOS_PER_TICK) - this.lastActiveAt;
 		if (idle == null || ticks * NANOS_PER_TICK < TimeUnit.NANOSECONDS.convert(idle)) {
 			return false;
 		}
+		return isAtRest(running);
+	}
+
+	/**
+	 * Describe the process if it may be passivated before its idle time has elapsed. That
+	 * must lose nothing, so the process must be stored, and have neither a timer nor a
+	 * loop.
+	 * @return the candidate, or {@code null} if the process has to stay active
+	 */
+	synchronized @Nullable EvictionCandidate asEvictionCandidate() {
+		OnDemand onDemand = type().onDemand();
+		Instance running = instance();
+		if (onDemand == null || running == null || !type().isStored() || running.hasTimers() || running.isRunnable()
+				|| onDemand.idleTime(spec(), false, false) == null || !isAtRest(running)) {
+			return null;
+		}
+		long now = Math.floorDiv(this.context.scheduler.nanoTime(), NANOS_PER_TICK);
+		long usedAt = (now - ((int) now - this.lastActiveAt)) * NANOS_PER_TICK;
+		return new EvictionCandidate(this.id, this.load.share, size(), usedAt, isWokenOnly());
+	}
+
+	private boolean isAtRest(Instance running) {
 		return phase() == Phase.UP && this.turn == null && !isEnding() && nextWork() == Work.NONE && isEmpty()
 				&& !running.hasSubscribers() && persistence().canPassivate();
 	}

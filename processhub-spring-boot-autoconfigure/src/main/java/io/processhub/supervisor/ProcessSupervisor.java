@@ -136,6 +136,14 @@ public final class ProcessSupervisor {
 		return this.context.statistics;
 	}
 
+	public WokenProcesses woken() {
+		return new WokenProcesses(this.context.cells);
+	}
+
+	public ProcessMemory memory() {
+		return this.context.processMemory;
+	}
+
 	public ProcessStates states() {
 		return this.states;
 	}

@@ -49,12 +49,14 @@ import io.processhub.directory.SlotReply;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.protocol.Frame;
 import io.processhub.engine.protocol.MessageKind;
+import io.processhub.memory.HeapGauge;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservations;
 import io.processhub.propagation.Propagation;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.store.EntryRefusedException;
+import io.processhub.store.EntryVersion;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.MessageStore;
 import io.processhub.store.RemoveRequest;
@@ -115,6 +117,13 @@ final class TestCluster {
 	 * The memory budget of the members that join from now on.
 	 */
 	long memoryLimit = 1L << 30;
+
+	/**
+	 * The budget for the active processes of the members that join from now on.
+	 */
+	long processMemoryLimit = Long.MAX_VALUE;
+
+	HeapGauge heap = HeapGauge.NONE;
 
 	/**
 	 * The settings for the durable messages of the members that join from now on.
@@ -394,10 +403,20 @@ final class TestCluster {
 
 		@Override
 		public synchronized Map<String, Long> runningEpochs(String hub, Collection<String> ids) {
+			beforeEpochs(ids);
+			return super.runningEpochs(hub, ids);
+		}
+
+		@Override
+		public synchronized Map<String, EntryVersion> versions(String hub, Collection<String> ids) {
+			beforeEpochs(ids);
+			return super.versions(hub, ids);
+		}
+
+		private void beforeEpochs(Collection<String> ids) {
 			reach();
 			TestCluster.this.confirmed.add(List.copyOf(ids));
 			TestCluster.this.beforeEpochQuery.run();
-			return super.runningEpochs(hub, ids);
 		}
 
 		@Override

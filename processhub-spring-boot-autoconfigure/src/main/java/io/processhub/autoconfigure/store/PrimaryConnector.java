@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Properties;
+
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariCredentialsProvider;
@@ -55,8 +56,9 @@ final class PrimaryConnector implements DedicatedConnection.Connector {
 		if (this.driver != null) {
 			this.driver.initialize(jdbc);
 		}
-		// A standby rejects this statement, but would answer queries with stale rows
-		jdbc.update("UPDATE " + this.table + " SET HEARTBEAT_AT = 0 WHERE 1 = 0");
+		// A standby rejects this statement, but would answer queries with stale rows. No
+		// cluster has an empty name, and sql_safe_updates requires a condition on a key
+		jdbc.update("UPDATE " + this.table + " SET HEARTBEAT_AT = 0 WHERE CLUSTER_NAME = ''");
 	}
 
 	/**

@@ -21,7 +21,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.StopReason;
 import io.processhub.directory.ProcessRecord;
@@ -31,6 +30,7 @@ import io.processhub.engine.lifecycle.InstanceRemoval;
 import io.processhub.engine.move.MoveRollback;
 import io.processhub.engine.routing.Router;
 import io.processhub.engine.rows.PassivatedProcesses;
+import io.processhub.engine.rows.PassivationRule;
 import io.processhub.engine.rows.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.CompletionGroups;
@@ -40,8 +40,8 @@ import io.processhub.engine.support.PeriodicTask;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.engine.writer.FailoverStateWriter;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
-import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.SleepRequest;
 import io.processhub.supervisor.CapturedState;
@@ -58,7 +58,7 @@ import io.processhub.time.Backoff;
  */
 public final class IdlePassivator {
 
-	private static final Log logger = LogFactory.getLog(IdlePassivator.class);
+	private static final Log logger = EscapingLog.of(IdlePassivator.class);
 
 	private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
@@ -172,17 +172,47 @@ public final class IdlePassivator {
 	 * continues with the places that are free.
 	 */
 	private void passivateNext(PassivationQueue queue) {
-		List<String> ids = (this.readiness.mayAct() && this.stored.isStoreResponsive()) ? queue.take() : List.of();
-		if (ids.isEmpty()) {
-			return;
+		List<String> ids = isAbleToPassivate() ? queue.take() : List.of();
+		if (!ids.isEmpty()) {
+			passivateBatch(ids, (id) -> queue.release(), () -> passivateNext(queue));
 		}
+	}
+
+	boolean isAbleToPassivate() {
+		return this.readiness.mayAct() && this.stored.isStoreResponsive();
+	}
+
+	/**
+	 * Passivate processes whose idle time has not elapsed, to free their memory.
+	 * @param listener called once for each process, whether or not it was passivated
+	 */
+	void passivateEarly(List<String> ids, Consumer<String> listener) {
+		Set<String> staticIds = this.nodes.staticProcesses().keySet();
+		boolean able = isAbleToPassivate();
+		List<String> batch = new ArrayList<>();
+		for (String id : ids) {
+			ProcessRecord record = this.registry.get(id);
+			if (able && record != null && !staysActive(record.spec(), staticIds)) {
+				batch.add(id);
+			}
+			else {
+				listener.accept(id);
+			}
+		}
+		if (!batch.isEmpty()) {
+			passivateBatch(batch, listener, () -> {
+			});
+		}
+	}
+
+	private void passivateBatch(List<String> ids, Consumer<String> listener, Runnable whenDone) {
 		BusyIds.Marks marks = this.busy.markEach(List.of());
 		Set<String> unfinished = ConcurrentHashMap.newKeySet();
 		unfinished.addAll(ids);
 		Consumer<String> finished = (id) -> {
 			marks.release(id);
 			if (unfinished.remove(id)) {
-				queue.release();
+				listener.accept(id);
 			}
 		};
 		CompletableFuture.completedStage(ids)
@@ -192,7 +222,7 @@ public final class IdlePassivator {
 				if (failure != null) {
 					logger.warn("Hub '%s' could not passivate idle processes".formatted(this.context.hubId()), failure);
 				}
-				passivateNext(queue);
+				whenDone.run();
 			}, this.context.background());
 	}
 
@@ -241,7 +271,7 @@ public final class IdlePassivator {
 				active.put(id, process);
 			}
 			else if (this.stored.isStored(record.spec().type())) {
-				stored.add(new SleepRequest(id, process.epoch(), SnapshotFormat.read(process.state()).wakeAt()));
+				stored.add(new SleepRequest(id, process.epoch(), process.wakeAt()));
 			}
 			else if (SnapshotFormat.read(process.state()).reminders().isEmpty()) {
 				stateless.add(record);
@@ -259,7 +289,8 @@ public final class IdlePassivator {
 				CapturedState left = suspended.get(process.id());
 				if (record != null && passivatedIds.contains(process.id())) {
 					gone.add(record);
-					if (left != null && hasNothingToRemember(record.spec(), SnapshotFormat.read(left.state()))) {
+					if (left != null && PassivationRule.hasNothingToRemember(this.context, record.spec(),
+							SnapshotFormat.read(left.state()))) {
 						blank.add(record);
 					}
 				}
@@ -270,18 +301,6 @@ public final class IdlePassivator {
 			resumeHere(active);
 			return removeRecords(gone, finished).thenRun(() -> this.sleeping.forget(blank));
 		});
-	}
-
-	/**
-	 * Return whether the next message would create an equal process without the row. Open
-	 * requests and the result count as reminders.
-	 */
-	private boolean hasNothingToRemember(StoredSpec spec, Snapshot snapshot) {
-		ProcessType type = OnDemand.find(this.context.types().values(), spec.id());
-		return type != null && type.names().all().contains(spec.type()) && type.states().isStoredWithoutState()
-				&& type.states().journal() == null && snapshot.state() == null && snapshot.reminders().isEmpty()
-				&& spec.argument() == null && Objects.equals(spec.tag(), type.tag()) && spec.restart() == type.restart()
-				&& spec.metadata().isEmpty() && spec.places().isEmpty();
 	}
 
 	/**

@@ -18,6 +18,8 @@ import io.processhub.IdempotencyKeyMismatchException;
 import io.processhub.MailboxFullException;
 import io.processhub.MessageHandlerException;
 import io.processhub.MessageSerializationException;
+import io.processhub.NodeOverloadedException;
+import io.processhub.NonTransientProcessException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessNotFoundException;
@@ -64,7 +66,13 @@ public enum FailureCode {
 	NOT_RUNNING(HubNotRunningException.class),
 
 	/** The idempotency key belongs to a different call. */
-	KEY_MISMATCH(IdempotencyKeyMismatchException.class);
+	KEY_MISMATCH(IdempotencyKeyMismatchException.class),
+
+	/** The node has no memory left for the process. */
+	OVERLOADED(NodeOverloadedException.class),
+
+	/** A retry would fail in the same way. */
+	NON_TRANSIENT(NonTransientProcessException.class);
 
 	private static final FailureCode[] FAILURES = values();
 
@@ -113,7 +121,7 @@ public enum FailureCode {
 			return;
 		}
 		writer.writeByte(kind.ordinal()).writeString(text).writeOptionalString(failure.getProcessId());
-		ValueRefusedException refusal = (kind == UNAVAILABLE || kind == SERIALIZATION)
+		ValueRefusedException refusal = (kind == UNAVAILABLE || kind == NON_TRANSIENT || kind == SERIALIZATION)
 				? ValueRefusedException.find(failure) : null;
 		if (refusal != null) {
 			writer.writeString(refusal.getPath())
@@ -175,6 +183,7 @@ public enum FailureCode {
 			case HANDLER -> throw new WireException("A handler failure is not expected here");
 			case NOT_FOUND -> new ProcessNotFoundException(hub, processId, text);
 			case UNAVAILABLE -> new ProcessUnavailableException(hub, processId, text, readRefusal(reader));
+			case NON_TRANSIENT -> new NonTransientProcessException(hub, processId, text, readRefusal(reader));
 			case MAILBOX_FULL -> new MailboxFullException(hub, processId, text);
 			case NO_HANDLER -> new MessageHandlerException(hub, processId, text);
 			case SERIALIZATION -> new MessageSerializationException(hub, processId, text, readRefusal(reader));
@@ -182,6 +191,7 @@ public enum FailureCode {
 			case PARTITIONED -> new HubPartitionedException(hub, processId, text);
 			case NOT_RUNNING -> new HubNotRunningException(hub, processId, text);
 			case KEY_MISMATCH -> new IdempotencyKeyMismatchException(hub, processId, text);
+			case OVERLOADED -> new NodeOverloadedException(hub, processId, text);
 		};
 	}
 

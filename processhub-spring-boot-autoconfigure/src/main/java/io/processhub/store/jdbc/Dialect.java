@@ -8,6 +8,7 @@ package io.processhub.store.jdbc;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
@@ -124,9 +125,10 @@ public sealed interface Dialect permits StandardDialect, InnodbDialect {
 	@Nullable String skipDuplicate(String target, String anyColumn);
 
 	/**
-	 * Return a statement that deletes rows by the column {@code ID}, and locks no others.
+	 * Delete rows by the column {@code ID}, and lock no others. For an {@code IN} list,
+	 * InnoDB may scan the table despite an index hint.
 	 */
-	String deleteByIds(String table, int count);
+	void deleteByIds(JdbcTemplate jdbc, String table, List<Long> ids);
 
 	/**
 	 * Return the size in bytes of the largest statement that the server accepts.

@@ -66,14 +66,6 @@ abstract sealed class InnodbDialect implements Dialect permits MysqlDialect, Mar
 	}
 
 	@Override
-	public String deleteByIds(String table, int count) {
-		// For an IN list, InnoDB may scan the table despite an index hint, and wait for
-		// the uncommitted rows of other transactions
-		return "DELETE %1$s FROM (SELECT ? AS WANTED%2$s) U STRAIGHT_JOIN %1$s FORCE INDEX (PRIMARY) ON ID = WANTED"
-			.formatted(table, " UNION ALL SELECT ?".repeat(count - 1));
-	}
-
-	@Override
 	public long packetLimit(JdbcTemplate jdbc) {
 		return Objects.requireNonNull(jdbc.queryForObject("SELECT @@max_allowed_packet", Long.class));
 	}

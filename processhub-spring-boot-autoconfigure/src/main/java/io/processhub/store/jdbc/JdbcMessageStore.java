@@ -95,12 +95,12 @@ final class JdbcMessageStore implements MessageStore {
 
 	private final PostgresqlBatches batches;
 
-	private final TransactionMarkers markers;
+	private final TransactionWatches watches;
 
 	private final JoinedWrites joined;
 
 	JdbcMessageStore(JdbcTemplate jdbc, ReadCommittedTransactions transaction, DataSource applicationDataSource,
-			String table, MessageRows rows, PostgresqlBatches batches, TransactionMarkers markers, JoinedWrites joined,
+			String table, MessageRows rows, PostgresqlBatches batches, TransactionWatches watches, JoinedWrites joined,
 			Clock clock) {
 		this.jdbc = jdbc;
 		this.transaction = transaction;
@@ -108,7 +108,7 @@ final class JdbcMessageStore implements MessageStore {
 		this.table = table;
 		this.rows = rows;
 		this.batches = batches;
-		this.markers = markers;
+		this.watches = watches;
 		this.joined = joined;
 		this.queues = new MessageQueues(jdbc, table);
 		this.callReplies = new CallReplyRows(jdbc, transaction, table);
@@ -166,7 +166,7 @@ final class JdbcMessageStore implements MessageStore {
 	@Override
 	public @Nullable MessageTransaction transaction() {
 		return TransactionEnd.isOpen()
-				? JdbcMessageTransaction.on(this.applicationDataSource, this.rows, this.markers, this.joined) : null;
+				? JdbcMessageTransaction.on(this.applicationDataSource, this.rows, this.watches, this.joined) : null;
 	}
 
 	@Override
@@ -217,7 +217,13 @@ final class JdbcMessageStore implements MessageStore {
 
 	@Override
 	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
-		change(hub, id, () -> this.rows.fail(this.jdbc, id, attempts, error, retryAt));
+		change(hub, id, () -> this.rows.fail(this.jdbc, id, 0, attempts, error, retryAt));
+	}
+
+	@Override
+	public void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt) {
+		change(hub, message.id(),
+				() -> this.rows.fail(this.jdbc, message.id(), message.stamp(), attempts, error, retryAt));
 	}
 
 	@Override
@@ -315,13 +321,25 @@ final class JdbcMessageStore implements MessageStore {
 
 	@Override
 	public void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts, String error) {
+		replaceWithDeadLetter(hub, id, 0, message, attempts, error);
+	}
+
+	@Override
+	public void replaceWithDeadLetter(String hub, StoredMessage replaced, NewMessage message, int attempts,
+			String error) {
+		replaceWithDeadLetter(hub, replaced.id(), replaced.stamp(), message, attempts, error);
+	}
+
+	private void replaceWithDeadLetter(String hub, long id, long stamp, NewMessage message, int attempts,
+			String error) {
 		change(hub, id,
 				() -> this.jdbc.update(
 						"UPDATE " + this.table
 								+ " SET PHASE = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, ATTEMPTS = ?, LAST_ERROR = ?, "
-								+ "MESSAGE_KEY = ? WHERE ID = ?" + AND_PHASE + "= " + MessageRows.WAITING,
+								+ "MESSAGE_KEY = ? WHERE ID = ?" + AND_PHASE + "= " + MessageRows.WAITING
+								+ MessageStamps.condition(this.jdbc),
 						MessageRows.FAILED, message.processId(), message.name(), message.body(), attempts, error,
-						new SqlParameterValue(Types.VARCHAR, message.key()), id));
+						new SqlParameterValue(Types.VARCHAR, message.key()), id, stamp));
 	}
 
 	@Override
@@ -332,11 +350,12 @@ final class JdbcMessageStore implements MessageStore {
 
 	@Override
 	public Optional<StoredMessage> find(String hub, long id) {
-		return this.access
-			.read(() -> this.jdbc.query(
-					"SELECT MESSAGE_KEY, ATTEMPTS, BODY FROM " + this.table
-							+ " WHERE ID = ? AND HUB_ID = ? AND BODY IS NOT NULL",
-					(row, number) -> new StoredMessage(id, row.getString(1), row.getInt(2), row.getBytes(3)), id, hub))
+		return this.access.read(() -> this.jdbc.query(
+				"SELECT MESSAGE_KEY, ATTEMPTS, BODY, " + MessageStamps.expression(this.jdbc) + " FROM " + this.table
+						+ " WHERE ID = ? AND HUB_ID = ? AND BODY IS NOT NULL",
+				(row, number) -> new StoredMessage(id, row.getString(1), row.getInt(2), row.getBytes(3),
+						row.getLong(4)),
+				id, hub))
 			.stream()
 			.findFirst();
 	}

@@ -147,7 +147,7 @@ final class JournalRows {
 		List<Long> ids = List.copyOf(expiries.keySet());
 		for (int from = 0; from < ids.size(); from += RowsById.BATCH_SIZE) {
 			List<Long> some = ids.subList(from, Math.min(from + RowsById.BATCH_SIZE, ids.size()));
-			jdbc.update(Dialect.of(jdbc).deleteByIds(this.table, some.size()), some.toArray());
+			Dialect.of(jdbc).deleteByIds(jdbc, this.table, some);
 		}
 		return new Deletion(ids.size() == ROWS_PER_DELETE, ids.isEmpty() ? 0 : Collections.max(expiries.values()));
 	}

@@ -5,6 +5,10 @@
 
 package io.processhub.store.jdbc;
 
+import java.util.List;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
 /**
  * The SQL of MariaDB.
  */
@@ -30,6 +34,13 @@ final class MariadbDialect extends InnodbDialect {
 	@Override
 	public String skipLocked() {
 		return "FOR UPDATE /*M!100600 SKIP LOCKED */";
+	}
+
+	@Override
+	public void deleteByIds(JdbcTemplate jdbc, String table, List<Long> ids) {
+		// With sql_safe_updates, MariaDB refuses a join with the ids
+		jdbc.batchUpdate("DELETE FROM " + table + " WHERE ID = ?",
+				ids.stream().map((id) -> new Object[] { id }).toList());
 	}
 
 }

@@ -5,6 +5,10 @@
 
 package io.processhub.store.jdbc;
 
+import java.util.List;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
 /**
  * The SQL of MySQL.
  */
@@ -29,6 +33,14 @@ final class MysqlDialect extends InnodbDialect {
 	@Override
 	public String skipLocked() {
 		return "FOR UPDATE SKIP LOCKED";
+	}
+
+	@Override
+	public void deleteByIds(JdbcTemplate jdbc, String table, List<Long> ids) {
+		jdbc.update(
+				"DELETE %1$s FROM (SELECT ? AS WANTED%2$s) U STRAIGHT_JOIN %1$s FORCE INDEX (PRIMARY) ON ID = WANTED"
+					.formatted(table, " UNION ALL SELECT ?".repeat(ids.size() - 1)),
+				ids.toArray());
 	}
 
 }

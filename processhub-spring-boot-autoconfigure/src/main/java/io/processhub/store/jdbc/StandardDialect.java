@@ -6,6 +6,7 @@
 package io.processhub.store.jdbc;
 
 import java.util.Collections;
+import java.util.List;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -55,13 +56,14 @@ abstract sealed class StandardDialect implements Dialect permits PostgresqlDiale
 	}
 
 	@Override
-	public String deleteByIds(String table, int count) {
-		return "DELETE FROM " + table + " WHERE ID IN (" + String.join(", ", Collections.nCopies(count, "?")) + ")";
+	public long packetLimit(JdbcTemplate jdbc) {
+		return Long.MAX_VALUE;
 	}
 
 	@Override
-	public long packetLimit(JdbcTemplate jdbc) {
-		return Long.MAX_VALUE;
+	public void deleteByIds(JdbcTemplate jdbc, String table, List<Long> ids) {
+		jdbc.update("DELETE FROM " + table + " WHERE ID IN (" + String.join(", ", Collections.nCopies(ids.size(), "?"))
+				+ ")", ids.toArray());
 	}
 
 }

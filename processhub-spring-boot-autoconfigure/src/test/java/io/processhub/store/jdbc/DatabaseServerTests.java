@@ -65,6 +65,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("slow")
 class DatabaseServerTests {
 
+	/**
+	 * Lets the server refuse each update and delete that does not use a key.
+	 */
+	private static final String SAFE_UPDATES = "sessionVariables=sql_safe_updates=1";
+
 	@Nested
 	class Postgresql extends OnServer {
 
@@ -149,7 +154,7 @@ class DatabaseServerTests {
 
 		@Override
 		DatabaseServer start() {
-			return DatabaseServer.mariadb("");
+			return DatabaseServer.mariadb(SAFE_UPDATES);
 		}
 
 		@Test
@@ -210,7 +215,7 @@ class DatabaseServerTests {
 
 		@Override
 		DatabaseServer start() {
-			return DatabaseServer.oldestMysql("&rewriteBatchedStatements=true&useAffectedRows=true");
+			return DatabaseServer.oldestMysql("&rewriteBatchedStatements=true&useAffectedRows=true&" + SAFE_UPDATES);
 		}
 
 	}
