@@ -37,6 +37,8 @@ final class Database implements AutoCloseable {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
+	private static final Duration CANCEL_INTERVAL = Duration.ofMillis(500);
+
 	private final ScheduledExecutorService changes = Executors.newSingleThreadScheduledExecutor();
 
 	private final List<Violation> violations = new CopyOnWriteArrayList<>();
@@ -53,6 +55,12 @@ final class Database implements AutoCloseable {
 
 	private volatile boolean cancelling;
 
+	/**
+	 * The start of the round, shifted by the delay of the current promotion. The fault
+	 * thus keeps its length if it had to wait for a new standby.
+	 */
+	private volatile long roundStart;
+
 	Database(boolean replicated, Journal journal) {
 		String address = Network.address(Fault.DATABASE_HOST);
 		this.journal = journal;
@@ -68,7 +76,8 @@ final class Database implements AutoCloseable {
 		configure(this.primary, "wal_keep_size", "256MB");
 		configure(this.primary, "wal_retrieve_retry_interval", "100ms");
 		addStandby(port);
-		this.changes.scheduleWithFixedDelay(() -> run(this::cancelSomeCommits), 0, 500, TimeUnit.MILLISECONDS);
+		this.changes.scheduleWithFixedDelay(() -> run(this::cancelSomeCommits), 0, CANCEL_INTERVAL.toMillis(),
+				TimeUnit.MILLISECONDS);
 	}
 
 	String url() {
@@ -90,8 +99,13 @@ final class Database implements AutoCloseable {
 			}
 			else if (step.starts()) {
 				holdBackStandby(type == FaultType.SYNC_PROMOTION);
+				this.roundStart = System.nanoTime() - TimeUnit.SECONDS.toNanos(step.second());
 			}
 			else {
+				while (System.nanoTime() - this.roundStart < TimeUnit.SECONDS.toNanos(step.second())) {
+					cancelSomeCommits();
+					Polling.sleep(CANCEL_INTERVAL);
+				}
 				promoteStandby(type == FaultType.SYNC_PROMOTION);
 			}
 		}));

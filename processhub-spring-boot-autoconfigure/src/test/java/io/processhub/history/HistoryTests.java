@@ -49,7 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class HistoryTests {
 
-	private static final List<FaultType> PROMOTIONS = List.of(FaultType.SYNC_PROMOTION, FaultType.ASYNC_PROMOTION);
+	private static final List<FaultType> PROMOTIONS = List.of(FaultType.ASYNC_PROMOTION, FaultType.SYNC_PROMOTION);
 
 	@Test
 	void acknowledgedChangesSurviveRandomFaults() throws IOException {
