@@ -49,7 +49,7 @@ final class JdbcMessageTransaction implements MessageTransaction {
 	private JdbcMessageTransaction(DataSource bound, MessageRows rows, TransactionWatches watches,
 			JoinedWrites joined) {
 		this.bound = bound;
-		this.jdbc = new JdbcTemplate(bound);
+		this.jdbc = new VerifyingTemplate(bound);
 		this.rows = rows;
 		this.watches = watches;
 		this.joined = joined;

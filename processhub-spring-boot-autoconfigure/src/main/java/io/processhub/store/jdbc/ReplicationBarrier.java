@@ -15,6 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessResourceFailureException;
 
@@ -60,6 +61,8 @@ final class ReplicationBarrier {
 
 	private volatile long passed;
 
+	private volatile @Nullable SQLException lastFailure;
+
 	ReplicationBarrier(DataSource dataSource, TransactionMarkers markers, ReplicationWaits waits) {
 		this.dataSource = dataSource;
 		this.markers = markers;
@@ -83,15 +86,23 @@ final class ReplicationBarrier {
 		if (this.passed >= needed) {
 			return;
 		}
+		SQLException earlier = this.lastFailure;
 		this.lock.lock();
 		try {
 			if (this.passed < needed) {
+				// Share a failure with the threads that have waited, so that their
+				// timeouts do not add up
+				SQLException failure = this.lastFailure;
+				if (failure != null && failure != earlier) {
+					throw failure;
+				}
 				long covered = this.required.get();
 				commit();
 				this.passed = covered;
 			}
 		}
 		catch (SQLException ex) {
+			this.lastFailure = ex;
 			throw new DataAccessResourceFailureException(
 					"The database has not confirmed a write since a commit with an unknown outcome: "
 							+ ErrorText.message(ex),

@@ -33,7 +33,7 @@ import io.processhub.store.StoreRefusedException;
  * large may cause a "transient" exception, whereas a failed connection counts as a
  * "non-transient" resource failure.
  */
-final class StoreTemplate extends JdbcTemplate {
+final class StoreTemplate extends VerifyingTemplate {
 
 	/**
 	 * The SQL states of errors that triggers raise, with the standard {@code SIGNAL} and

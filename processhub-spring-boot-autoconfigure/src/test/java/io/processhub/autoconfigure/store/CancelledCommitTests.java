@@ -32,6 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.ClassPathResource;
@@ -40,6 +41,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import io.processhub.autoconfigure.StoreProperties;
@@ -235,29 +238,54 @@ class CancelledCommitTests {
 		@ParameterizedTest(name = "JPA: {0}, holds its connection: {1}")
 		@CsvSource({ "false, true", "true, true", "true, false" })
 		void cancelledTransactionOfTheApplicationHasAnUnknownOutcome(boolean jpa, boolean holdsConnection) {
-			new ApplicationContextRunner().withUserConfiguration(TransactionConfiguration.class)
+			application(jpa, holdsConnection).run((context) -> {
+				ProcessStore store = new JdbcProcessStore(pool(), context.getBean(DataSource.class), "PROCESSHUB_",
+						Clock.systemUTC(), null);
+				AtomicReference<CompletionStage<Boolean>> outcome = new AtomicReference<>();
+				this.standby.require();
+				CompletableFuture<?> commit = AbsentStandby
+					.start(() -> new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+						.execute((status) -> {
+							Objects.requireNonNull(store.transaction()).save(this.hub, save(1));
+							outcome.set(Objects.requireNonNull(store.transaction()).end());
+							return true;
+						}));
+				this.standby.awaitCommit();
+				Awaitility.await().during(Duration.ofMillis(holdsConnection ? 0 : 300)).until(() -> !commit.isDone());
+				assertCancelled(this.standby.cancelUntilDone(commit));
+				assertThat(outcome.get()).failsWithin(LONG).withThrowableThat().withMessageContaining("unknown");
+				assertCancelled(this.standby.cancelDuring(() -> store.state(this.hub, "a")));
+			});
+		}
+
+		@ParameterizedTest(name = "JPA: {0}")
+		@ValueSource(booleans = { false, true })
+		void cancelledWriteOfAnAfterCommitCallbackFails(boolean jpa) {
+			application(jpa, true).run((context) -> {
+				ProcessStore store = store(context.getBean(DataSource.class));
+				AtomicReference<CompletionStage<Boolean>> outcome = new AtomicReference<>();
+				TransactionSynchronization sender = new TransactionSynchronization() {
+
+					@Override
+					public void afterCommit() {
+						outcome.set(Objects.requireNonNull(store.messages().transaction())
+							.add(Contract.this.hub, message("key")));
+					}
+
+				};
+				this.standby.require();
+				assertThat(this.standby.cancelDuring(() -> {
+					new TransactionTemplate(context.getBean(PlatformTransactionManager.class)).executeWithoutResult(
+							(status) -> TransactionSynchronizationManager.registerSynchronization(sender));
+					return outcome.get().toCompletableFuture().join();
+				})).failsWithin(LONG).withThrowableThat().withMessageMatching("(?s).*(was cancelled|is unknown).*");
+			});
+		}
+
+		private ApplicationContextRunner application(boolean jpa, boolean holdsConnection) {
+			return new ApplicationContextRunner().withUserConfiguration(TransactionConfiguration.class)
 				.withPropertyValues("spring.datasource.url=" + url(), "spring.datasource.hikari.minimum-idle=1",
-						"test.jpa=" + jpa, "test.hold-connection=" + holdsConnection)
-				.run((context) -> {
-					ProcessStore store = new JdbcProcessStore(pool(), context.getBean(DataSource.class), "PROCESSHUB_",
-							Clock.systemUTC(), null);
-					AtomicReference<CompletionStage<Boolean>> outcome = new AtomicReference<>();
-					this.standby.require();
-					CompletableFuture<?> commit = AbsentStandby
-						.start(() -> new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
-							.execute((status) -> {
-								Objects.requireNonNull(store.transaction()).save(this.hub, save(1));
-								outcome.set(Objects.requireNonNull(store.transaction()).end());
-								return true;
-							}));
-					this.standby.awaitCommit();
-					Awaitility.await()
-						.during(Duration.ofMillis(holdsConnection ? 0 : 300))
-						.until(() -> !commit.isDone());
-					assertCancelled(this.standby.cancelUntilDone(commit));
-					assertThat(outcome.get()).failsWithin(LONG).withThrowableThat().withMessageContaining("unknown");
-					assertCancelled(this.standby.cancelDuring(() -> store.state(this.hub, "a")));
-				});
+						"test.jpa=" + jpa, "test.hold-connection=" + holdsConnection);
 		}
 
 		@Test
