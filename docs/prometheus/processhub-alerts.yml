@@ -241,6 +241,17 @@ groups:
             Calls to a process are rejected once its messages take half of the limit. Find the process among the deepest
             mailboxes on the dashboard. See docs/operate/overload.md#memory.
 
+      - alert: ProcessHubProcessesRefused
+        expr: rate(processhub_processes_refused_total[2m]) > 0 or min_over_time(processhub_processes_pending[2m]) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: Hub {{ $labels.hub }} on {{ $labels.instance }} has no memory for further processes
+          description: >-
+            Starts fail with a NodeOverloadedException, or processes wait for room. See
+            docs/operate/overload.md#active-processes.
+
       - alert: ProcessHubNodeSuspected
         expr: processhub_nodes_suspected > 0
         for: 1m

@@ -19,6 +19,9 @@ import io.processhub.wire.WireWriter;
  * @param workerThreads the size of the worker thread pool, or 0 if it has no limit
  * @param memoryUsed the bytes in the queues of all hubs of the node
  * @param memoryLimit the limit for those bytes
+ * @param processMemoryUsed the estimated bytes of the active processes of all hubs of the
+ * node
+ * @param processMemoryLimit the limit for those bytes, or 0 if there is none
  * @param storeLag how long requests have been waiting for the store
  * @param stateProblems the number of processes whose state cannot be handed over
  * @param processes the running handlers and the mailboxes
@@ -27,15 +30,17 @@ import io.processhub.wire.WireWriter;
  * @param warnings the {@linkplain WarningSource cluster warnings} of the node
  * @param tasks the running attempts of each task
  */
-public record NodeReport(Duration window, int workerThreads, long memoryUsed, long memoryLimit, Duration storeLag,
-		int stateProblems, ProcessLoad processes, List<MethodHistory> methods, List<String> warnings,
-		List<RunningAttempts> tasks) {
+public record NodeReport(Duration window, int workerThreads, long memoryUsed, long memoryLimit, long processMemoryUsed,
+		long processMemoryLimit, Duration storeLag, int stateProblems, ProcessLoad processes,
+		List<MethodHistory> methods, List<String> warnings, List<RunningAttempts> tasks) {
 
 	public void writeTo(WireWriter writer) {
 		writer.writeLong(this.window.toMillis())
 			.writeInt(this.workerThreads)
 			.writeLong(this.memoryUsed)
 			.writeLong(this.memoryLimit)
+			.writeLong(this.processMemoryUsed)
+			.writeLong(this.processMemoryLimit)
 			.writeLong(this.storeLag.toMillis())
 			.writeInt(this.stateProblems);
 		this.processes.writeTo(writer);
@@ -46,9 +51,9 @@ public record NodeReport(Duration window, int workerThreads, long memoryUsed, lo
 
 	public static NodeReport readFrom(WireReader reader) {
 		return new NodeReport(Duration.ofMillis(reader.readLong()), reader.readInt(), reader.readLong(),
-				reader.readLong(), Duration.ofMillis(reader.readLong()), reader.readInt(), ProcessLoad.readFrom(reader),
-				reader.readAll(MethodHistory::readFrom), reader.readAll(WireReader::readString),
-				reader.readAll(RunningAttempts::readFrom));
+				reader.readLong(), reader.readLong(), reader.readLong(), Duration.ofMillis(reader.readLong()),
+				reader.readInt(), ProcessLoad.readFrom(reader), reader.readAll(MethodHistory::readFrom),
+				reader.readAll(WireReader::readString), reader.readAll(RunningAttempts::readFrom));
 	}
 
 }

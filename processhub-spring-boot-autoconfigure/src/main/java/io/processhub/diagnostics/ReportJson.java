@@ -111,7 +111,9 @@ public final class ReportJson {
 			json.putAll(object("busyThreads", report.processes().busyThreads(), "workerThreads",
 					(report.workerThreads() > 0) ? report.workerThreads() : null, "waitingMessages",
 					report.processes().waitingMessages(), "memoryUsed", report.memoryUsed(), "memoryLimit",
-					report.memoryLimit(), "storeLagMillis", report.storeLag().toMillis(), "types",
+					report.memoryLimit(), "processMemoryUsed", report.processMemoryUsed(), "processMemoryLimit",
+					(report.processMemoryLimit() > 0) ? report.processMemoryLimit() : null, "storeLagMillis",
+					report.storeLag().toMillis(), "types",
 					report.processes().types().stream().map(ReportJson::type).toList()));
 		}
 		return json;

@@ -80,6 +80,31 @@ record EngineFigures(HubParts hub) implements HubFigures {
 	}
 
 	@Override
+	public long processMemoryUsed() {
+		return this.hub.ports.memory().processes().used();
+	}
+
+	@Override
+	public long processMemoryLimit() {
+		return this.hub.ports.memory().processes().limit();
+	}
+
+	@Override
+	public long evictedProcesses() {
+		return this.hub.evictor.evicted();
+	}
+
+	@Override
+	public long refusedProcesses() {
+		return this.hub.admission.refused();
+	}
+
+	@Override
+	public int pendingProcesses() {
+		return this.hub.admission.waiting();
+	}
+
+	@Override
 	public int suspectedNodes() {
 		return this.hub.nodes.cluster().silent();
 	}

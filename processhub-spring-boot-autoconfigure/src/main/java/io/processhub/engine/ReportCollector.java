@@ -35,6 +35,7 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.tasks.TaskDispatcher;
 import io.processhub.engine.view.Cluster;
 import io.processhub.memory.MemoryBudget;
+import io.processhub.memory.ProcessBudget;
 import io.processhub.wire.WireReader;
 import io.processhub.work.WorkerPool;
 
@@ -68,8 +69,8 @@ final class ReportCollector implements HubDiagnostics {
 	@Override
 	public List<String> warnings() {
 		return Stream
-			.<WarningSource>of(this.memberWarnings, this.hub.separateClusters, this.hub.lostCommits,
-					(this.hub.memberList != null) ? this.hub.memberList::warnings : List::of)
+			.<WarningSource>of(this.memberWarnings, this.hub.separateClusters, this.hub.evictor.warning(),
+					this.hub.lostCommits, (this.hub.memberList != null) ? this.hub.memberList::warnings : List::of)
 			.flatMap((source) -> source.warnings().stream())
 			.toList();
 	}
@@ -144,9 +145,11 @@ final class ReportCollector implements HubDiagnostics {
 	private NodeReport local(@Nullable String task) {
 		MessageStatistics statistics = this.hub.supervisor.statistics();
 		MemoryBudget memory = this.hub.ports.memory();
+		ProcessBudget processes = memory.processes();
 		return new NodeReport(statistics.window(),
 				(this.hub.ports.workers() instanceof WorkerPool pool) ? pool.threads() : 0, memory.used(),
-				memory.limit(), this.hub.store.lag(), this.hub.diagnosis.problems().count(),
+				memory.limit(), processes.used(), processes.isLimited() ? processes.limit() : 0, this.hub.store.lag(),
+				this.hub.diagnosis.problems().count(),
 				(task != null) ? new ProcessLoad(List.of(), List.of(), List.of()) : this.hub.supervisor.inspect(true),
 				statistics.histories(), warnings(), attempts(task));
 	}

@@ -18,6 +18,14 @@ import org.springframework.util.Assert;
  * thread-safe, but checking and reporting are not atomic, so the limit can be exceeded by
  * one message per thread.
  * <p>
+ * The budget covers mailboxes, messages for starting or migrating processes, messages to
+ * other nodes, loaded durable messages and tasks, output that waits for a save, the
+ * replay buffers of streams, and the snapshots of flushes. A message from another node
+ * counts with its serialized size, {@linkplain #withCopies and its copies}. A call to
+ * another node counts about twice, because the caller keeps both the arguments and their
+ * serialized form. A local call counts with its {@linkplain ObjectSize#estimate estimated
+ * size}.
+ * <p>
  * The first {@link #ALLOWANCE} bytes of a queue are not counted. A small message for an
  * idle process is therefore never refused, and does not touch the shared counter.
  * <p>

@@ -115,13 +115,14 @@ public final class ProcessShare {
 	/**
 	 * Reserve room for a process that is about to start. The caller has checked that
 	 * there is {@link #room()}.
+	 * @param now the current value of the monotonic clock
 	 * @return the reservation, or {@code null} if the process already has one
 	 */
-	public synchronized @Nullable Reservation reserve(String id) {
+	public synchronized @Nullable Reservation reserve(String id, long now) {
 		if (isReserved(id)) {
 			return null;
 		}
-		Reservation reservation = new Reservation(id, reservationSize());
+		Reservation reservation = new Reservation(id, reservationSize(), now);
 		this.reservations.put(id, reservation);
 		this.reserved += reservation.size;
 		this.budget.change(0, reservation.size, 0);
@@ -174,6 +175,14 @@ public final class ProcessShare {
 		}
 	}
 
+	public synchronized void releaseReservedBefore(long time) {
+		this.reservations.values()
+			.stream()
+			.filter((reservation) -> reservation.reservedAt - time < 0)
+			.toList()
+			.forEach(this::release);
+	}
+
 	synchronized void releaseAll() {
 		List.copyOf(this.reservations.values()).forEach(this::release);
 	}
@@ -196,11 +205,14 @@ public final class ProcessShare {
 
 		private final long size;
 
+		private final long reservedAt;
+
 		private long sizeOnArrival;
 
 		private long arrivedAt;
 
-		private Reservation(String id, long size) {
+		private Reservation(String id, long size, long reservedAt) {
+			this.reservedAt = reservedAt;
 			this.id = id;
 			this.size = size;
 		}

@@ -222,6 +222,36 @@ public enum HubMeter implements MeterDocumentation, DescribedMeter {
 			"Soft limit of the heap that queued messages, replies and state snapshots use on this node"),
 
 	/**
+	 * The estimated heap that active processes use.
+	 */
+	PROCESS_MEMORY_USED("processhub.processes.memory.used", Meter.Type.GAUGE, "bytes",
+			"Estimated heap of the active processes on this node, for all hubs together"),
+
+	/**
+	 * The maximum heap that active processes may use.
+	 */
+	PROCESS_MEMORY_LIMIT("processhub.processes.memory.limit", Meter.Type.GAUGE, "bytes",
+			"Limit of the heap for active processes on this node, which is lowered while the heap is almost full"),
+
+	/**
+	 * The processes that were passivated to free memory.
+	 */
+	EVICTED_PROCESSES("processhub.processes.evicted", Meter.Type.COUNTER, null,
+			"Processes that were passivated before their idle time, to free memory"),
+
+	/**
+	 * The processes that were not started for lack of memory.
+	 */
+	REFUSED_PROCESSES("processhub.processes.refused", Meter.Type.COUNTER, null,
+			"Starts and activations that this node refused for lack of memory"),
+
+	/**
+	 * The processes that wait for memory.
+	 */
+	PENDING_PROCESSES("processhub.processes.pending", Meter.Type.GAUGE, null,
+			"Processes that wait for the memory to start on this node"),
+
+	/**
 	 * The subscribers of streams.
 	 */
 	SUBSCRIBERS("processhub.stream.subscribers", Meter.Type.GAUGE, null,

@@ -127,6 +127,11 @@ final class HubMeters implements HubMonitor {
 		this.meters.counter(HubMeter.HOOK_ERRORS, figures::hookErrors);
 		this.meters.gauge(HubMeter.MEMORY_USED, figures::memoryUsed);
 		this.meters.gauge(HubMeter.MEMORY_LIMIT, figures::memoryLimit);
+		this.meters.gauge(HubMeter.PROCESS_MEMORY_USED, figures::processMemoryUsed);
+		this.meters.gauge(HubMeter.PROCESS_MEMORY_LIMIT, figures::processMemoryLimit);
+		this.meters.counter(HubMeter.EVICTED_PROCESSES, figures::evictedProcesses);
+		this.meters.counter(HubMeter.REFUSED_PROCESSES, figures::refusedProcesses);
+		this.meters.gauge(HubMeter.PENDING_PROCESSES, figures::pendingProcesses);
 		this.meters.gauge(HubMeter.SUSPECTED_NODES, figures::suspectedNodes);
 		for (Backlog.Status status : Backlog.Status.values()) {
 			this.meters.gauge(HubMeter.DURABLE_BACKLOG, () -> figures.durableBacklog().getOrDefault(status.label(), 0L),

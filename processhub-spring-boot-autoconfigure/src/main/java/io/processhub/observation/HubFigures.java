@@ -98,6 +98,37 @@ public interface HubFigures {
 	}
 
 	/**
+	 * Return the estimated heap memory of the active processes of all hubs on this node.
+	 * @return the number of bytes that count against the {@link #processMemoryLimit()}
+	 */
+	long processMemoryUsed();
+
+	/**
+	 * Return the heap memory that the active processes of all hubs on this node may use.
+	 * @return the number of bytes, which is lower than configured while the heap is
+	 * almost full
+	 */
+	long processMemoryLimit();
+
+	/**
+	 * Return how many processes this node has passivated early to make room for others.
+	 * @return the count since the hub was started
+	 */
+	long evictedProcesses();
+
+	/**
+	 * Return how many processes this node has refused to start for lack of memory.
+	 * @return the count since the hub was started
+	 */
+	long refusedProcesses();
+
+	/**
+	 * Return how many processes are waiting for the memory to start on this node.
+	 * @return the number of processes
+	 */
+	int pendingProcesses();
+
+	/**
 	 * Return the number of nodes whose heartbeats are overdue.
 	 * @return the number of nodes; always 0 if the hub does not require a quorum
 	 */

@@ -36,6 +36,9 @@ import io.processhub.work.GroupedTask;
  * 500 ms do not count against the limit. This resolves deadlocks that the flags do not
  * reveal, because they lead through a process that is busy with another message.</li>
  * </ul>
+ * A callback on the future of a call counts as its handler unless it runs on an executor
+ * of the application. An external call exceeds the limit only if a call from a handler is
+ * queued for the same process.
  */
 final class Bulkhead {
 

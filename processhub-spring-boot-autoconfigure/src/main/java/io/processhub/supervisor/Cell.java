@@ -727,14 +727,14 @@ final class Cell extends StoppableCell {
 
 	/**
 	 * Describe the process if it may be passivated before its idle time has elapsed. That
-	 * must lose nothing, so the process must be stored, and have neither a timer nor a
-	 * loop.
+	 * must lose nothing, so the process must have neither a timer nor a loop. The caller
+	 * has checked that its type is stored.
 	 * @return the candidate, or {@code null} if the process has to stay active
 	 */
 	synchronized @Nullable EvictionCandidate asEvictionCandidate() {
 		OnDemand onDemand = type().onDemand();
 		Instance running = instance();
-		if (onDemand == null || running == null || !type().isStored() || running.hasTimers() || running.isRunnable()
+		if (onDemand == null || running == null || running.hasTimers() || running.isRunnable()
 				|| onDemand.idleTime(spec(), false, false) == null || !isAtRest(running)) {
 			return null;
 		}

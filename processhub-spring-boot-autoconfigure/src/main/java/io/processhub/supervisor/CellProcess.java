@@ -28,6 +28,7 @@ import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.persistence.Assignment;
 import io.processhub.supervisor.persistence.CellHandle;
 import io.processhub.supervisor.persistence.PersistenceContext;
+import io.processhub.supervisor.persistence.ProcessSize;
 import io.processhub.supervisor.persistence.StatePersistence;
 import io.processhub.supervisor.persistence.StateWriter;
 

@@ -6,6 +6,7 @@
 package io.processhub.supervisor;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.processhub.memory.EvictionCandidate;
 import io.processhub.memory.ProcessBudget;
 import io.processhub.memory.ProcessShare;
-import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.supervisor.persistence.ProcessSize;
 
 /**
  * The use that the processes of one supervisor make of the node's {@link ProcessBudget}.
@@ -38,9 +39,20 @@ public final class ProcessMemory {
 	}
 
 	public ProcessShare share(ProcessType type) {
-		OnDemand onDemand = type.onDemand();
-		return this.shares.computeIfAbsent(type.currentName(), (name) -> this.budget
-			.addShare(type.isStored() && onDemand != null && onDemand.idle() != null, ProcessSize.guess(type)));
+		return this.shares.computeIfAbsent(type.currentName(),
+				(name) -> this.budget.addShare(ProcessSize.canBeFreed(type), ProcessSize.guess(type)));
+	}
+
+	/**
+	 * Return the name of the type whose processes take the most memory, or an empty
+	 * string if the hub has no types.
+	 */
+	public String largestType() {
+		return this.shares.entrySet()
+			.stream()
+			.max(Comparator.comparingLong((entry) -> entry.getValue().used()))
+			.map(Map.Entry::getKey)
+			.orElse("");
 	}
 
 	/**

@@ -38,6 +38,7 @@ class OverloadPropertiesTests {
 			value = { "limit=0 | The maxConcurrency '0'", "limit=-1 | The maxConcurrency '-1'",
 					"limit=many | The maxConcurrency 'many'", "limit=99999999999 | The maxConcurrency '99999999999'",
 					"processhub.messages.memory-limit=0 | processhub.messages.memory-limit",
+					"processhub.processes.memory-limit=100KB | processhub.processes.memory-limit",
 					"processhub.messages.memory-limit=-5MB | processhub.messages.memory-limit" })
 	void invalidLimitIsNamed(String property, String text) {
 		this.runner.withPropertyValues(property)

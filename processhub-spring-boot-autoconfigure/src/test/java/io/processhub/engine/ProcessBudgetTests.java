@@ -7,6 +7,7 @@ package io.processhub.engine;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
+import com.jayway.jsonpath.JsonPath;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +28,7 @@ import io.processhub.RestartPolicy;
 import io.processhub.StartOptions;
 import io.processhub.StopOptions;
 import io.processhub.annotation.Durability;
+import io.processhub.diagnostics.ReportJson;
 import io.processhub.memory.HeapGauge;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.ProcessContext;
@@ -47,6 +50,8 @@ class ProcessBudgetTests {
 	private static final long LIMIT = 1 << 20;
 
 	private static final int SIZE = 10_000;
+
+	private static final List<String> FAILING_OVER = ids("pinned", 52);
 
 	private final TestCluster cluster = new TestCluster();
 
@@ -79,6 +84,7 @@ class ProcessBudgetTests {
 		}
 		assertThat(calls).allMatch((call) -> call.state() == Future.State.SUCCESS);
 		assertThat(peak).isBetween(LIMIT / 2, LIMIT);
+		assertThat(member.engine.diagnostics().warnings()).isEmpty();
 		assertThat(ids("doc", 150)).allSatisfy((id) -> assertThat(call(member, id, "length")).isEqualTo(SIZE));
 	}
 
@@ -190,43 +196,38 @@ class ProcessBudgetTests {
 		assertThat(call(member, "doc-large", "length")).isEqualTo(2 * (int) LIMIT);
 	}
 
-	@Test
-	void failoverLoadsOnlyWhatFitsAndTheRestWhenThereIsRoom() {
-		Member survivor = this.cluster.join("m1");
-		Member lost = this.cluster.join("m2");
-		List<String> ids = ids("pinned", 52);
-		ids.forEach((id) -> call(survivor, id, SIZE));
-		this.cluster.kill(lost);
-		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(used(survivor)).isLessThanOrEqualTo(LIMIT);
+	@ParameterizedTest
+	@EnumSource(names = "STORE")
+	void failoverLoadsOnlyWhatFitsAndTheRestWhenThereIsRoom(Durability durability) {
+		this.cluster.durability = durability;
+		// Keep the number of processes that fit, although their state has more copies
+		long limit = LIMIT * switch (durability) {
+			case CLUSTER -> 24;
+			case PERIODIC -> 14;
+			default -> 10;
+		} / 10;
+		this.cluster.processMemoryLimit = limit;
+		Member survivor = overloadByFailover();
+		assertThat(used(survivor)).isLessThanOrEqualTo(limit);
 		List<String> active = List.copyOf(survivor.parts().supervisor().ids());
 		assertThat(active).hasSizeBetween(30, 45);
 		this.cluster.await(survivor.hub.stop(active, StopOptions.defaults()));
 		this.cluster.advance(Duration.ofSeconds(5));
-		assertThat(ids).filteredOn((id) -> !active.contains(id))
+		assertThat(FAILING_OVER).filteredOn((id) -> !active.contains(id))
 			.allSatisfy((id) -> assertThat(call(survivor, id, "length")).isEqualTo(SIZE));
 	}
 
 	@Test
 	void processesThatWaitForRoomRunOnANodeThatJoins() {
-		Member survivor = this.cluster.join("m1");
-		Member lost = this.cluster.join("m2");
-		List<String> ids = ids("pinned", 52);
-		ids.forEach((id) -> call(survivor, id, SIZE));
-		this.cluster.kill(lost);
-		this.cluster.advance(Duration.ofMinutes(1));
+		Member survivor = overloadByFailover();
 		this.cluster.join("m3");
 		this.cluster.advance(Duration.ofSeconds(30));
-		assertThat(ids).allSatisfy((id) -> assertThat(call(survivor, id, "length")).isEqualTo(SIZE));
+		assertThat(FAILING_OVER).allSatisfy((id) -> assertThat(call(survivor, id, "length")).isEqualTo(SIZE));
 	}
 
 	@Test
 	void processesThatWaitForRoomDoNotDelayAShutdown() {
-		Member survivor = this.cluster.join("m1");
-		Member lost = this.cluster.join("m2");
-		ids("pinned", 52).forEach((id) -> call(survivor, id, SIZE));
-		this.cluster.kill(lost);
-		this.cluster.advance(Duration.ofSeconds(10));
+		Member survivor = overloadByFailover();
 		long began = this.cluster.scheduler.nanoTime();
 		this.cluster.leave(survivor);
 		assertThat(Duration.ofNanos(this.cluster.scheduler.nanoTime() - began)).isLessThan(Duration.ofSeconds(2));
@@ -248,6 +249,51 @@ class ProcessBudgetTests {
 		live.set(300);
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(call(member, "pinned-new", 1)).isEqualTo(1);
+	}
+
+	@Test
+	void lockedRowsDoNotKeepOtherProcessesOfTheirTypeFromStarting() {
+		Member member = this.cluster.join("m1");
+		this.cluster.locks.lockProcess("doc-locked");
+		callAsync(member, "doc-locked", SIZE);
+		this.cluster.advance(Duration.ofMillis(500));
+		assertThat(call(member, "doc-0", SIZE)).isEqualTo(SIZE);
+	}
+
+	@Test
+	void refusalIsReportedForAMinute() {
+		Member member = this.cluster.join("m1");
+		fill(member);
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(member.engine.diagnostics().warnings()).singleElement()
+			.asString()
+			.contains("has refused new ones", "type 'pinned'");
+		Map<String, Object> report = ReportJson.of(this.cluster.await(member.engine.diagnostics().report()));
+		assertThat(JsonPath.<Map<String, Object>>read(report, "$.nodes[0]"))
+			.containsEntry("processMemoryUsed", used(member))
+			.containsEntry("processMemoryLimit", LIMIT);
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(member.engine.diagnostics().warnings()).isEmpty();
+	}
+
+	@Test
+	void processesThatWaitForRoomAreReported() {
+		assertThat(overloadByFailover().engine.diagnostics().warnings()).singleElement()
+			.asString()
+			.containsPattern("\\d+ of its processes wait for room");
+	}
+
+	/**
+	 * Let a node take over more processes than fit, none of which can be passivated.
+	 */
+	private Member overloadByFailover() {
+		Member survivor = this.cluster.join("m1");
+		Member lost = this.cluster.join("m2");
+		FAILING_OVER.forEach((id) -> call(survivor, id, SIZE));
+		this.cluster.advance(Duration.ofSeconds(2));
+		this.cluster.kill(lost);
+		this.cluster.advance(Duration.ofSeconds(20));
+		return survivor;
 	}
 
 	/**

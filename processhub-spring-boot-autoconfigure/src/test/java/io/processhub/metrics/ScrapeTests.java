@@ -146,6 +146,8 @@ class ScrapeTests {
 		assertThat(sum("processhub_method_failures_total", "method", "String", "outcome", "error")).isOne();
 		assertThat(sum("processhub_method_duration_seconds", "method", "Long", "percentile", "99")).isPositive();
 		assertThat(sum("processhub_memory_limit_bytes")).isEqualTo(Runtime.getRuntime().maxMemory() / 3);
+		assertThat(sum("processhub_processes_memory_limit_bytes")).isEqualTo(Runtime.getRuntime().maxMemory() / 2);
+		assertThat(sum("processhub_processes_memory_used_bytes")).isPositive();
 	}
 
 	private static double sum(String name, String... labels) {

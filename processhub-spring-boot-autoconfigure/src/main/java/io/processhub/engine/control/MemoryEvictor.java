@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
+import io.processhub.diagnostics.WarningSource;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.PeriodicTask;
@@ -43,6 +44,8 @@ public final class MemoryEvictor implements ProcessBudget.Tenant {
 
 	private final IdlePassivator passivator;
 
+	private final MemoryWarning warning;
+
 	private final LongAdder evicted = new LongAdder();
 
 	public MemoryEvictor(HubContext context, NodeReadiness readiness, ProcessMemory memory, ProcessAdmission admission,
@@ -52,13 +55,18 @@ public final class MemoryEvictor implements ProcessBudget.Tenant {
 		this.memory = memory;
 		this.admission = admission;
 		this.passivator = passivator;
+		this.warning = new MemoryWarning(context, memory, admission);
 	}
 
 	public void start() {
 		if (this.memory.budget().isLimited()) {
 			this.memory.budget().add(this);
 			new PeriodicTask(this.context, this.readiness, "check the memory of its processes", () -> {
+				if (this.passivator.isAbleToPassivate()) {
+					this.admission.releaseStalled();
+				}
 				usageChanged();
+				this.warning.update();
 				return CompletableFuture.completedStage(null);
 			}).start(INTERVAL);
 		}
@@ -78,6 +86,10 @@ public final class MemoryEvictor implements ProcessBudget.Tenant {
 	 */
 	public long evicted() {
 		return this.evicted.sum();
+	}
+
+	public WarningSource warning() {
+		return this.warning;
 	}
 
 	@Override

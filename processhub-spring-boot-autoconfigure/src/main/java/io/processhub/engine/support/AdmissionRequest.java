@@ -87,7 +87,7 @@ final class AdmissionRequest<T, R> {
 		List<Reservation> reservations = new ArrayList<>();
 		while (!this.waiting.isEmpty() && reservations.size() < room) {
 			T next = this.waiting.remove();
-			Reservation reservation = this.batch.needsRoom().test(next) ? this.share.reserve(this.batch.id(next))
+			Reservation reservation = this.batch.needsRoom().test(next) ? this.share.reserve(this.batch.id(next), now)
 					: null;
 			if (reservation != null) {
 				reservations.add(reservation);

@@ -44,6 +44,8 @@ public final class ProcessAdmission {
 	 */
 	private static final Duration REVIEW_INTERVAL = Duration.ofMillis(500);
 
+	private static final Duration MAX_LOAD_TIME = Duration.ofSeconds(3);
+
 	private final HubContext context;
 
 	private final ProcessMemory memory;
@@ -55,6 +57,8 @@ public final class ProcessAdmission {
 	private final CoalescingTask rounds;
 
 	private volatile int waiting;
+
+	private volatile long refused;
 
 	private long reviewedAt;
 
@@ -71,6 +75,10 @@ public final class ProcessAdmission {
 		this.reviewedAt = context.now();
 	}
 
+	public boolean isLimited() {
+		return this.budget.isLimited();
+	}
+
 	/**
 	 * Return how many processes of a type could begin to start on this node now.
 	 */
@@ -84,6 +92,13 @@ public final class ProcessAdmission {
 	 */
 	public int waiting() {
 		return this.waiting;
+	}
+
+	/**
+	 * Return the number of processes that have been refused for lack of room.
+	 */
+	public long refused() {
+		return this.refused;
 	}
 
 	/**
@@ -130,7 +145,7 @@ public final class ProcessAdmission {
 					admitted.add(process);
 				}
 				else if (lane.requests().isEmpty() && lane.share().room() > 0) {
-					Stream.ofNullable(lane.share().reserve(spec.id())).forEach(reservations::add);
+					Stream.ofNullable(lane.share().reserve(spec.id(), now)).forEach(reservations::add);
 					admitted.add(process);
 				}
 				else {
@@ -149,6 +164,16 @@ public final class ProcessAdmission {
 					(some, more) -> Stream.concat(some.stream(), more.stream()).toList());
 		}
 		return results;
+	}
+
+	/**
+	 * Release the room of processes that are taking long to arrive, for example because
+	 * their rows are locked, so that they do not hold up others of their type. Not to be
+	 * called during an outage of the store, after which all loads would complete at once.
+	 */
+	public void releaseStalled() {
+		long before = this.context.now() - MAX_LOAD_TIME.toNanos();
+		this.lanes.values().forEach((lane) -> lane.share().releaseReservedBefore(before));
 	}
 
 	/**
@@ -197,10 +222,12 @@ public final class ProcessAdmission {
 				lane.admit(now, actions);
 			}
 			for (AdmissionRequest<?, ?> request : lane.requests()) {
-				if (this.closed || request.isExpired(now) || isHopeless(lane, request, now)) {
-					if (!this.closed) {
-						actions.add(request.skipUnneeded());
-					}
+				if (this.closed) {
+					actions.add(request.refuse());
+				}
+				else if (request.isExpired(now) || isHopeless(lane, request, now)) {
+					actions.add(request.skipUnneeded());
+					this.refused += request.size();
 					actions.add(request.refuse());
 				}
 			}

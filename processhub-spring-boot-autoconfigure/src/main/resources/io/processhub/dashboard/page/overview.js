@@ -169,11 +169,14 @@ function taskBacklogs(tasks, methods, seconds) {
 
 function load(nodes) {
 	const row = (node) => node.status !== "up"
-		? { className: "critical", cells: [element("strong", {}, node.name), NODE_STATUS[node.status], "", "", "", ""] }
+		? { className: "critical", cells: [element("strong", {}, node.name), NODE_STATUS[node.status], "", "", "", "", ""] }
 		: { cells: [element("strong", {}, node.name), NODE_STATUS.up,
 			[...(node.workerThreads ? gauge(node.busyThreads, node.workerThreads, `${node.busyThreads} of ${node.workerThreads}`) : [count(node.busyThreads)]), " ",
 				quiet(node.types.filter(({ busyThreads }) => busyThreads > 1).map(({ type, busyThreads }) => `${type} ${busyThreads}`).join(", "))],
 			count(node.waitingMessages), gauge(node.memoryUsed, node.memoryLimit, `${bytes(node.memoryUsed)} of ${bytes(node.memoryLimit)}`),
+			node.processMemoryLimit
+				? gauge(node.processMemoryUsed, node.processMemoryLimit, `${bytes(node.processMemoryUsed)} of ${bytes(node.processMemoryLimit)}`)
+				: bytes(node.processMemoryUsed),
 			duration(node.storeLagMillis)] };
-	return [heading("Nodes"), table(["Node", "Status", "Busy threads", "Waiting messages", "Memory for messages", "Database lag"], nodes.map(row))];
+	return [heading("Nodes"), table(["Node", "Status", "Busy threads", "Waiting messages", "Memory for messages", "Memory for processes", "Database lag"], nodes.map(row))];
 }

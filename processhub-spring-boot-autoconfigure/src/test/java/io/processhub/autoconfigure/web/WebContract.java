@@ -19,9 +19,6 @@ import com.jayway.jsonpath.JsonPath;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
-
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -38,12 +35,15 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 import io.processhub.CallTimeoutException;
 import io.processhub.HubNotRunningException;
 import io.processhub.HubPartitionedException;
 import io.processhub.IdempotencyKeyMismatchException;
 import io.processhub.MailboxFullException;
+import io.processhub.NodeOverloadedException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessNotFoundException;
@@ -69,7 +69,8 @@ abstract class WebContract {
 
 	@ParameterizedTest
 	@CsvSource({ "/calls/nobody, 404", "/answers/nobody, 404", "/failures/partitioned, 503", "/failures/full, 503",
-			"/failures/unavailable, 503", "/failures/late, 504", "/failures/key, 422", "/failures/nested, 503" })
+			"/failures/overloaded, 503", "/failures/unavailable, 503", "/failures/late, 504", "/failures/key, 422",
+			"/failures/nested, 503" })
 	void failureOfAHubIsAProblemWithItsStatus(String path, int status) {
 		HttpResponse<String> response = exchange("GET", path, "*/*");
 		assertThat(response.statusCode()).isEqualTo(status);
@@ -204,6 +205,7 @@ abstract class WebContract {
 		String fail(@PathVariable String kind) {
 			throw switch (kind) {
 				case "partitioned" -> new HubPartitionedException("default", null, "No quorum on node-1");
+				case "overloaded" -> new NodeOverloadedException("default", "a", "No memory on node-1");
 				case "full" -> new MailboxFullException("default", "a", "Full on node-1");
 				case "unavailable" -> new ProcessUnavailableException("default", "a", "Gone from node-1");
 				case "late" -> new CallTimeoutException("default", "a", "No answer from node-1");

@@ -184,7 +184,7 @@ class MessageGroupsTests {
 	}
 
 	private Map<String, Object> report() {
-		NodeReport node = new NodeReport(this.statistics.window(), 0, 0, 1, Duration.ZERO, 0,
+		NodeReport node = new NodeReport(this.statistics.window(), 0, 0, 1, 0, 0, Duration.ZERO, 0,
 				new ProcessLoad(List.of(), List.of(), List.of()), this.statistics.histories(), List.of(), List.of());
 		Backlog backlog = this.groups.count(Duration.ZERO).toCompletableFuture().join();
 		return ReportJson

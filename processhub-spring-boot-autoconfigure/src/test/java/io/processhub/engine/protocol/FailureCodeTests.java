@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import io.processhub.MailboxFullException;
+import io.processhub.NodeOverloadedException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubException;
 import io.processhub.ProcessUnavailableException;
@@ -48,6 +49,7 @@ class FailureCodeTests {
 	void typedFailuresKeepTheirType() {
 		assertThat(send(new MailboxFullException("hub", "p", "full"))).isInstanceOf(MailboxFullException.class)
 			.hasMessage("full");
+		assertThat(send(new NodeOverloadedException("hub", "p", "full"))).isInstanceOf(NodeOverloadedException.class);
 	}
 
 	@Test

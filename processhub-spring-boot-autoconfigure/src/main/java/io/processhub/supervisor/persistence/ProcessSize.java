@@ -3,11 +3,12 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-package io.processhub.supervisor;
+package io.processhub.supervisor.persistence;
 
 import io.processhub.annotation.Durability;
 import io.processhub.directory.StoredSpec;
 import io.processhub.memory.ObjectSize;
+import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 
 /**
@@ -15,7 +16,7 @@ import io.processhub.supervisor.definition.ProcessType;
  * the directory and on backup nodes, because on average a node holds as many copies for
  * other nodes as they hold for it.
  */
-final class ProcessSize {
+public final class ProcessSize {
 
 	/**
 	 * The size of a cell and an instance without state, with the records in the directory
@@ -45,10 +46,19 @@ final class ProcessSize {
 	}
 
 	/**
+	 * Return whether passivation can free the memory of a process of the type without
+	 * losing its state.
+	 */
+	public static boolean canBeFreed(ProcessType type) {
+		OnDemand onDemand = type.onDemand();
+		return type.isStored() && onDemand != null && onDemand.idle() != null;
+	}
+
+	/**
 	 * Return the size to assume until processes of the type have been measured. A stored
 	 * process may bring a large state with it.
 	 */
-	static long guess(ProcessType type) {
+	public static long guess(ProcessType type) {
 		int serialized = type.isStored() ? 1 << 20 : 64 << 10;
 		return ofState(type, serialized, serialized);
 	}
@@ -56,11 +66,11 @@ final class ProcessSize {
 	/**
 	 * Return the size of a process whose state has not been deserialized yet.
 	 */
-	static int of(ProcessType type, StoredSpec spec, int serialized) {
+	public static int of(ProcessType type, StoredSpec spec, int serialized) {
 		return total(type, spec, ofState(type, serialized, serialized));
 	}
 
-	static int of(ProcessType type, StoredSpec spec, int serialized, Object state) {
+	public static int of(ProcessType type, StoredSpec spec, int serialized, Object state) {
 		long objects = (serialized > SMALL_STATE) ? ObjectSize.estimate(state, (long) MAX_EXPANSION * serialized) : 0;
 		return total(type, spec, ofState(type, serialized, Math.max(objects, serialized)));
 	}
@@ -69,7 +79,7 @@ final class ProcessSize {
 	 * Return whether the serialized size of a state has changed enough to estimate its
 	 * objects again.
 	 */
-	static boolean hasChanged(int before, int after) {
+	public static boolean hasChanged(int before, int after) {
 		return Math.abs(after - before) > before / 8 + SMALL_STATE;
 	}
 
