@@ -14,7 +14,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.cluster.Lane;
@@ -28,6 +27,7 @@ import io.processhub.engine.protocol.MessageKind;
 import io.processhub.engine.tasks.TaskDispatcher;
 import io.processhub.engine.view.Announcement;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.wire.WireException;
 import io.processhub.wire.WireReader;
@@ -41,7 +41,7 @@ import io.processhub.wire.WireWriter;
  */
 final class MessageDispatcher implements MessageReceiver {
 
-	private static final Log logger = LogFactory.getLog(MessageDispatcher.class);
+	private static final Log logger = EscapingLog.of(MessageDispatcher.class);
 
 	/**
 	 * How many start requests are remembered in order to detect duplicates.

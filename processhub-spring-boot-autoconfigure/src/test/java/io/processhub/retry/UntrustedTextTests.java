@@ -20,6 +20,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
+import io.processhub.SendOptions;
 import io.processhub.UnknownProcessTypeException;
 import io.processhub.process.RequestOptions;
 import io.processhub.retry.Notebook.Add;
@@ -87,6 +88,8 @@ class UntrustedTextTests {
 		assertThat(this.hub.call(id, new Add("context"), String.class).join()).isEqualTo("stored\\r\\nFORGED");
 		this.application.once("one-way", (context) -> NotebookApplication.decline());
 		this.hub.send(id, new Add("one-way"));
+		this.application.once("durable", (context) -> NotebookApplication.decline());
+		this.hub.send(id, new Add("durable"), SendOptions.durable()).join();
 		this.hub.send("missing\nFORGED", new Add("lost"));
 		this.tester.awaitQuiet();
 		assertThat(this.hub.client(Notebook.class, id).add("last")).startsWith("context").endsWith("last");

@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.engine.support.HubContext;
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.EntryRefusedException;
 import io.processhub.store.ProcessStore;
@@ -29,7 +29,7 @@ import io.processhub.store.StoreTransaction;
  */
 public final class StoreAccess {
 
-	private static final Log logger = LogFactory.getLog(StoreAccess.class);
+	private static final Log logger = EscapingLog.of(StoreAccess.class);
 
 	/**
 	 * The lag at which a warning is logged.

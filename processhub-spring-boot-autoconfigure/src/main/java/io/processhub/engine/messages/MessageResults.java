@@ -22,7 +22,6 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.util.StringUtils;
 
@@ -31,6 +30,7 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.observation.HubMonitor;
 import io.processhub.store.CompletedMessage;
@@ -47,7 +47,7 @@ import io.processhub.supervisor.definition.TaskType;
  */
 public final class MessageResults {
 
-	private static final Log logger = LogFactory.getLog(MessageResults.class);
+	private static final Log logger = EscapingLog.of(MessageResults.class);
 
 	private final Queue<Delivery> handled = new ConcurrentLinkedQueue<>();
 

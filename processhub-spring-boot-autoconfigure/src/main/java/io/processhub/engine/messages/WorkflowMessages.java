@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
 
 import io.processhub.SendOptions;
 import io.processhub.engine.support.HubContext;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
@@ -40,7 +40,7 @@ import io.processhub.supervisor.definition.TaskType;
  */
 public final class WorkflowMessages {
 
-	private static final Log logger = LogFactory.getLog(WorkflowMessages.class);
+	private static final Log logger = EscapingLog.of(WorkflowMessages.class);
 
 	private final RateLimitedLog warnings;
 

@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.HubNode;
 import io.processhub.directory.ProcessRecord;
@@ -34,6 +33,7 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
 import io.processhub.store.StoredProcess;
@@ -58,7 +58,7 @@ import io.processhub.supervisor.definition.ProcessType;
  */
 public final class OrphanedRowRecovery {
 
-	private static final Log logger = LogFactory.getLog(OrphanedRowRecovery.class);
+	private static final Log logger = EscapingLog.of(OrphanedRowRecovery.class);
 
 	private static final Duration FIRST_INTERVAL = Duration.ofSeconds(5);
 

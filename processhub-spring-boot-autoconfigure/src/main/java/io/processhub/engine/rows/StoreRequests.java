@@ -16,7 +16,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessUnavailableException;
@@ -31,7 +30,9 @@ import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
+import io.processhub.state.StoreFailures;
 import io.processhub.store.EntryLockedException;
 import io.processhub.store.EntryRefusedException;
 import io.processhub.store.StoreRefusedException;
@@ -44,7 +45,7 @@ import io.processhub.time.Backoff;
  */
 public final class StoreRequests {
 
-	private static final Log logger = LogFactory.getLog(StoreRequests.class);
+	private static final Log logger = EscapingLog.of(StoreRequests.class);
 
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofSeconds(1));
 
@@ -197,7 +198,7 @@ public final class StoreRequests {
 
 	private <T> T unavailable(Throwable failure) {
 		Throwable cause = FailureCode.unwrap(failure);
-		throw new ProcessUnavailableException(this.context.hubId(), null, "The process store of hub '%s' has failed: %s"
+		throw StoreFailures.toException(this.context.hubId(), null, "The process store of hub '%s' has failed: %s"
 			.formatted(this.context.hubId(), ErrorText.rootMessage(cause)), cause);
 	}
 

@@ -18,7 +18,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.StopReason;
@@ -29,6 +28,7 @@ import io.processhub.engine.rows.LostCommits;
 import io.processhub.engine.rows.StoredProcesses;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.store.EntryVersion;
 import io.processhub.store.StoreRefusedException;
@@ -46,7 +46,7 @@ import io.processhub.time.Backoff;
  */
 final class RowConfirmer {
 
-	private static final Log logger = LogFactory.getLog(RowConfirmer.class);
+	private static final Log logger = EscapingLog.of(RowConfirmer.class);
 
 	private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(200));
 

@@ -19,7 +19,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessUnavailableException;
@@ -32,6 +31,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.WriteQueue;
 import io.processhub.engine.writer.RowConfirmer.Confirmation;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.observation.HubMonitor;
 import io.processhub.state.EncodedState;
@@ -61,7 +61,7 @@ import io.processhub.time.Backoff;
  */
 public final class StoreStateWriter implements StateWriter {
 
-	private static final Log logger = LogFactory.getLog(StoreStateWriter.class);
+	private static final Log logger = EscapingLog.of(StoreStateWriter.class);
 
 	/**
 	 * The number of low bits of a revision that count the writes within one millisecond.

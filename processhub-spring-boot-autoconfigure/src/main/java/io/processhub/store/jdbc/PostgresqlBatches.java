@@ -21,13 +21,13 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
@@ -45,7 +45,7 @@ import io.processhub.store.jdbc.PostgresqlBatchStatements.Part;
  */
 final class PostgresqlBatches {
 
-	private static final Log logger = LogFactory.getLog(PostgresqlBatches.class);
+	private static final Log logger = EscapingLog.of(PostgresqlBatches.class);
 
 	/**
 	 * The maximum size of a batch in bytes, because the driver and the server each copy

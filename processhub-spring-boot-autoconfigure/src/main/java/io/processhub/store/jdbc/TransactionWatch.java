@@ -17,7 +17,6 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.Ordered;
@@ -28,6 +27,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.state.Projection;
 
 /**
@@ -44,7 +44,7 @@ import io.processhub.state.Projection;
  */
 final class TransactionWatch implements TransactionSynchronization {
 
-	private static final Log logger = LogFactory.getLog(TransactionWatch.class);
+	private static final Log logger = EscapingLog.of(TransactionWatch.class);
 
 	private final Key key;
 
