@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -27,6 +26,7 @@ import io.processhub.annotation.Durability;
 import io.processhub.annotation.HubProcess;
 import io.processhub.directory.Ids;
 import io.processhub.process.HandoverAware;
+import io.processhub.process.ProcessLifecycle;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
@@ -176,7 +176,8 @@ public final class HubProcessScanner {
 				attributes.duration("shutdownTimeout", annotation.shutdownTimeout()), resolve(annotation.tag()),
 				new PrototypeInstanceFactory(this.beanFactory, beanName, targets,
 						SendableTypes.ofInstances(durability, annotation.argumentType(), methods.stateType(fields)),
-						others.mayReferToState()),
+						others.mayReferToState(),
+						ProcessLifecycle.class.isAssignableFrom(methods.userClass()) || others.mayInjectContext()),
 				methods.handlers(targets, this::parseDuration, hub, type))
 			.withErrorPolicy(annotation.onError());
 		ProcessType processType = annotation.callerRuns() ? onWorkers.withCallerRuns() : onWorkers;

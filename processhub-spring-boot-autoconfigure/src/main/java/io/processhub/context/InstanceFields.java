@@ -115,6 +115,24 @@ final class InstanceFields {
 	}
 
 	/**
+	 * Return whether Spring may inject the {@link ProcessContext} into an instance, or
+	 * into a prototype bean of that instance. Only values and singletons cannot hold it.
+	 */
+	boolean mayInjectContext() {
+		List<Class<?>> types = new ArrayList<>();
+		injectedParameters().forEach((parameter) -> types.add(parameter.getType()));
+		ReflectionUtils.doWithFields(this.bean.userClass(), (field) -> types.add(field.getType()),
+				InstanceFields::hasInjectingAnnotation);
+		return !types.stream().allMatch((type) -> isValue(type) || hasOnlySingletons(type));
+	}
+
+	private boolean hasOnlySingletons(Class<?> type) {
+		String[] names = this.beanFactory.getBeanNamesForType(type, true, false);
+		return type != Object.class && names.length > 0
+				&& names.length == this.beanFactory.getBeanNamesForType(type, false, false).length;
+	}
+
+	/**
 	 * Refuse the fields that look like state, but would be reset in each new instance.
 	 */
 	void rejectUnmarked(String hub) {

@@ -35,6 +35,8 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 
 	private final boolean mayReferToState;
 
+	private final boolean mayActOnStart;
+
 	/**
 	 * Whether an earlier attempt has shown that the bean needs a {@link ProcessContext}
 	 * injected. If so, {@link #prepare()} cannot create an instance before its process
@@ -43,8 +45,9 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 	private volatile boolean requiresContext;
 
 	PrototypeInstanceFactory(ConfigurableBeanFactory beanFactory, String beanName, ProxyTargets targets,
-			List<DeclaredValue> declaredValues, boolean mayReferToState) {
+			List<DeclaredValue> declaredValues, boolean mayReferToState, boolean mayActOnStart) {
 		this.mayReferToState = mayReferToState;
+		this.mayActOnStart = mayActOnStart;
 		this.beanFactory = beanFactory;
 		this.beanName = beanName;
 		this.targets = targets;
@@ -59,6 +62,11 @@ final class PrototypeInstanceFactory implements InstanceFactory {
 	@Override
 	public boolean mayReferToState() {
 		return this.mayReferToState;
+	}
+
+	@Override
+	public boolean mayActOnStart() {
+		return this.mayActOnStart;
 	}
 
 	@Override

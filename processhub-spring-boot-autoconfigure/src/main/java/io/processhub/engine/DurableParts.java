@@ -75,7 +75,7 @@ final class DurableParts {
 		ResultWaiters waiters = new ResultWaiters(context, hub.calls, hub.registry, specs, requests, table);
 		ParkedRequests parked = new ParkedRequests(context, store.store(), messages);
 		MessageNotifier notifier = new MessageNotifier(context, hub.registry, hub.nodes, hub.requests, readiness,
-				creator, reader, absent, parked, messages, new CommitReads(hub.supervisor, reader));
+				creator, reader, absent, parked, messages, new CommitReads(hub.supervisor, reader), hub::demand);
 		DurableSender sender = new DurableSender(hub.calls, table, writer, notifier,
 				new MessageReplacements(messages, tasks::currentMessageId), specs, observer, ports.propagation(),
 				ports.scheduler(), hub.settings.callTimeout());

@@ -19,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.util.Assert;
 
 import io.processhub.HubNode;
@@ -72,6 +71,7 @@ import io.processhub.engine.lifecycle.StaticProcessCheck;
 import io.processhub.engine.lifecycle.Stopper;
 import io.processhub.engine.lifecycle.SuccessorActivator;
 import io.processhub.engine.messages.MessageTable;
+import io.processhub.engine.move.DeparturePassivator;
 import io.processhub.engine.move.IncomingProcesses;
 import io.processhub.engine.move.MoveBatches;
 import io.processhub.engine.move.MovePlanner;
@@ -95,6 +95,8 @@ import io.processhub.engine.protocol.Requests;
 import io.processhub.engine.reconcile.CheckpointRestarter;
 import io.processhub.engine.reconcile.InstanceReview;
 import io.processhub.engine.reconcile.OrphanAssigner;
+import io.processhub.engine.reconcile.OrphanBacklog;
+import io.processhub.engine.reconcile.OrphanPassivator;
 import io.processhub.engine.reconcile.Reconciler;
 import io.processhub.engine.reconcile.StartupBarrier;
 import io.processhub.engine.reconcile.StoreFailover;
@@ -125,10 +127,12 @@ import io.processhub.engine.rows.OrphanedRowLookup;
 import io.processhub.engine.rows.OrphanedRowRecovery;
 import io.processhub.engine.rows.OutdatedRows;
 import io.processhub.engine.rows.PassivatedProcesses;
+import io.processhub.engine.rows.PassivationRule;
 import io.processhub.engine.rows.ProcessExpiry;
 import io.processhub.engine.rows.ProjectedRows;
 import io.processhub.engine.rows.Reprojection;
 import io.processhub.engine.rows.ReturnedRows;
+import io.processhub.engine.rows.RowPassivator;
 import io.processhub.engine.rows.SeparateClusterDetector;
 import io.processhub.engine.rows.StateTranscoder;
 import io.processhub.engine.rows.StoreCatalog;
@@ -464,7 +468,7 @@ final class HubParts {
 				ports.continuations(), this::returned, this::rejected);
 		this.router = new Router(this.context, this.registry, this.directory, this.nodes, this.supervisor,
 				this.replicas, ports.monitor(), this.remoteSender, this.callTable, errors, this.lost, this.absence,
-				this::create, ports.memory(), settings.callTimeout());
+				this::create, this::demand, ports.memory(), settings.callTimeout());
 		this.sender = new MessageSender(this.calls, this.registry, this.supervisor, this.router, this.remoteSender,
 				observer, ports.propagation(), settings.callTimeout(), verifier != null, this::subscribe,
 				this::sendDurable, this::result);
@@ -536,9 +540,12 @@ final class HubParts {
 				this.replicas, this.loads, this.stored, this.outageCopies, this.trigger, placement.maxMoveDelay());
 		MoveRequests moveOrders = new MoveRequests(this.context, this.registry, this.nodes, this.requests, orders,
 				this.unreadable);
+		PassivationRule passivation = new PassivationRule(this.context, this.registry, this.nodes);
+		DeparturePassivator departure = new DeparturePassivator(this.context, this.registry, this.supervisor,
+				this.router, passivation, this.stored, this.sleeping, this.outageCopies, removal);
 		MoveBatches batches = new MoveBatches(this.context, this.registry, this.directory, this.synchronizer,
 				this.supervisor, this.router, this.sharedCopies, moveOrders,
-				new StatePartSender(this.context, this.nodes, this.requests), rollback);
+				new StatePartSender(this.context, this.nodes, this.requests), rollback, departure);
 		this.mover = new Mover(this.context, this.nodes, planner, batches, removal, observer, this.events,
 				strategies.migration(), this.trigger, settings.maxConcurrentMigrations());
 		Takeover takeover = new Takeover(this.context, this.registry, this.synchronizer, this.nodes, this.busy,
@@ -546,8 +553,12 @@ final class HubParts {
 				this.trigger);
 		this.checkpointRestarter = new CheckpointRestarter(this.context, this.registry, this.busy, readiness, takeover,
 				this.trigger);
+		OrphanBacklog backlog = new OrphanBacklog(this.context, this.nodes, readiness, this.stored, passivation,
+				new OrphanPassivator(this.context, this.directory, this.busy, readiness, this.trigger,
+						new RowPassivator(this.context, requests, this.sleeping), removal),
+				takeover);
 		this.orphanAssigner = new OrphanAssigner(this.context, this.registry, this.nodes, this.replicas, this.requests,
-				readiness, takeover);
+				readiness, takeover, backlog, this.loads);
 		this.instances = new InstanceReview(this.context, this.registry, this.directory, this.synchronizer, this.busy,
 				this.supervisor, readiness, this.trigger, this.unreadable, unreachable, activator);
 		this.sweep = new Sweep(this.context, this.directory, this.synchronizer, this.loads, readiness, this.trigger,
@@ -555,7 +566,7 @@ final class HubParts {
 				new StartupBarrier(this.context, durability.startWithNodes(), durability.startTimeout()), this.lost,
 				this.orphanAssigner, this.instances, this::reviewStates);
 		this.reconciler = new Reconciler(this.context, this.synchronizer, this.events, readiness, this.trigger,
-				this.unreadable, replicator, this.mover, takeover, pins);
+				this.unreadable, replicator, this.mover, takeover, backlog, pins);
 		this.replacer = new SpecReplacer(this.context, this.registry, this.synchronizer, this.busy, this.supervisor,
 				this.sharedCopies, rollback, activator, this.nodes, this.successors);
 		this.sets = new DeclaredSets(this.context, this.registry, this.synchronizer, this.nodes, this.requests,
@@ -583,8 +594,8 @@ final class HubParts {
 		this.saver = new PeriodicCheckpointer(this.context, this.directory, this.nodes, this.supervisor, readiness,
 				ports.membership(), durability.checkpointInterval(), ports.memory());
 		this.stateSaver = new ShutdownStateSaver(this.context, this.registry, this.synchronizer, this.nodes,
-				this.supervisor, this.router, this.unreadable, this.replicas, this.sharedCopies, this.mover,
-				redirector);
+				this.supervisor, this.router, this.unreadable, this.replicas, this.sharedCopies, this.mover, redirector,
+				departure);
 		StoreFailover storeFailover = new StoreFailover(this.context, this.registry, this.supervisor, this.loads,
 				this.unreadable, redirector);
 		this.storeReachability = new StoreReachability(this.context, this.nodes, this.requests, readiness, this.store,
@@ -658,6 +669,10 @@ final class HubParts {
 
 	private CompletionStage<?> activate(List<StoredSpec> specs, long deadline) {
 		return this.commands.activate(specs, deadline);
+	}
+
+	void demand(ProcessRecord orphan) {
+		this.orphanAssigner.demand(orphan);
 	}
 
 	private CompletionStage<Void> reconcile() {

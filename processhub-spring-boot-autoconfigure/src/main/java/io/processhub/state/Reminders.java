@@ -130,13 +130,17 @@ public record Reminders(Map<String, Reminder> byName) {
 		return hasMessage(name) && !OpenRequest.isReminderName(name) && !ProcessResult.isReminderName(name);
 	}
 
-	void writeTo(WireWriter writer) {
+	/**
+	 * Write the reminders.
+	 * @param followed whether other fields follow, which requires the optional sections
+	 */
+	void writeTo(WireWriter writer, boolean followed) {
 		writer.writeAll(this.byName.entrySet(), (to, reminder) -> {
 			to.writeString(reminder.getKey());
 			reminder.getValue().writeTo(to);
 		});
 		writer.writeAll(this.byName.values(), (to, reminder) -> reminder.writeExtension(to));
-		if (this.byName.values().stream().anyMatch((reminder) -> !reminder.context().isEmpty())) {
+		if (followed || this.byName.values().stream().anyMatch((reminder) -> !reminder.context().isEmpty())) {
 
 			writer.writeAll(this.byName.values(), (to, reminder) -> to.writeStrings(reminder.context()));
 		}
@@ -156,7 +160,7 @@ public record Reminders(Map<String, Reminder> byName) {
 			Iterator<Map<String, String>> next = contexts.iterator();
 			reminders.replaceAll((name, reminder) -> reminder.withContext(next.next()));
 		}
-		return new Reminders(Collections.unmodifiableMap(reminders));
+		return reminders.isEmpty() ? NONE : new Reminders(Collections.unmodifiableMap(reminders));
 	}
 
 }

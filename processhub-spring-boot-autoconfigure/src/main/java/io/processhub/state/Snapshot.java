@@ -23,10 +23,11 @@ import io.processhub.wire.WireReader;
  * @param messages the uncommitted durable messages that the process has sent or handled
  * to reach this state. They are committed with the snapshot, but are not part of its
  * bytes
+ * @param work whether the instance had a timer or a subscriber
  * @see SnapshotFormat
  */
 public record Snapshot(@Nullable EncodedState state, byte @Nullable [] handledCalls, Reminders reminders,
-		List<PendingMessage> messages) {
+		List<PendingMessage> messages, WorkStatus work) {
 
 	/**
 	 * The snapshot of a process that has persisted nothing.
@@ -34,23 +35,28 @@ public record Snapshot(@Nullable EncodedState state, byte @Nullable [] handledCa
 	public static final Snapshot EMPTY = of(null, Reminders.NONE);
 
 	public static Snapshot of(@Nullable EncodedState state, Reminders reminders) {
-		return new Snapshot(state, null, reminders, List.of());
+		return new Snapshot(state, null, reminders, List.of(), WorkStatus.UNKNOWN);
 	}
 
 	public static Snapshot of(@Nullable EncodedState state, CallDeduplicationTable calls, Reminders reminders) {
-		return new Snapshot(state, calls.toBytes(), reminders, List.of());
+		return new Snapshot(state, calls.toBytes(), reminders, List.of(), WorkStatus.UNKNOWN);
 	}
 
 	public Snapshot withState(@Nullable EncodedState state) {
-		return new Snapshot(state, this.handledCalls, this.reminders, this.messages);
+		return new Snapshot(state, this.handledCalls, this.reminders, this.messages, this.work);
 	}
 
 	public Snapshot withReminders(Reminders reminders) {
-		return new Snapshot(this.state, this.handledCalls, reminders, this.messages);
+		return new Snapshot(this.state, this.handledCalls, reminders, this.messages, this.work);
 	}
 
 	public Snapshot withMessages(List<PendingMessage> messages) {
-		return new Snapshot(this.state, this.handledCalls, this.reminders, messages);
+		return new Snapshot(this.state, this.handledCalls, this.reminders, messages, this.work);
+	}
+
+	public Snapshot withWork(WorkStatus work) {
+		return (work != this.work) ? new Snapshot(this.state, this.handledCalls, this.reminders, this.messages, work)
+				: this;
 	}
 
 	/**

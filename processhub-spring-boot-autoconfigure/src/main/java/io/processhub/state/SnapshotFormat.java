@@ -27,7 +27,7 @@ import io.processhub.wire.WireWriter;
  * state       = value                                  version 1
  *             | 0xB2 version value
  * outage copy = 0xB3 epoch revision [snapshot]
- * book        = deduplication table [reminders]
+ * book        = deduplication table [reminders [work]]   work: true or false
  * </pre>
  *
  * An outage copy is a snapshot that the directory keeps while the store is unavailable.
@@ -254,11 +254,15 @@ public final class SnapshotFormat {
 	}
 
 	private static byte @Nullable [] writeBook(Snapshot snapshot) {
-		if (snapshot.reminders().isEmpty()) {
+		boolean withWork = snapshot.work() != WorkStatus.UNKNOWN;
+		if (snapshot.reminders().isEmpty() && !withWork) {
 			return snapshot.handledCalls();
 		}
 		WireWriter writer = new WireWriter(128);
-		withRealVersion(snapshot).writeTo(writer);
+		withRealVersion(snapshot).writeTo(writer, withWork);
+		if (withWork) {
+			writer.writeBoolean(snapshot.work() == WorkStatus.PRESENT);
+		}
 		return concat(Objects.requireNonNullElse(snapshot.handledCalls(), EMPTY_TABLE), writer.toByteArray());
 	}
 
@@ -275,7 +279,9 @@ public final class SnapshotFormat {
 		WireReader reader = new WireReader(book);
 		CallDeduplicationTable calls = CallDeduplicationTable.readFrom(reader);
 		Reminders reminders = (reader.remaining() > 0) ? Reminders.readFrom(reader) : Reminders.NONE;
-		return Snapshot.of(withoutGuard(state, reminders), calls, reminders);
+		Snapshot snapshot = Snapshot.of(withoutGuard(state, reminders), calls, reminders);
+		return (reader.remaining() > 0) ? snapshot.withWork(reader.readBoolean() ? WorkStatus.PRESENT : WorkStatus.NONE)
+				: snapshot;
 	}
 
 	/**

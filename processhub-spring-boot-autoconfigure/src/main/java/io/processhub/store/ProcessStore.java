@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -180,6 +181,25 @@ public interface ProcessStore {
 	 * {@code false} if the entry has another epoch, or was removed
 	 */
 	List<Boolean> sleep(String hub, List<SleepRequest> requests);
+
+	/**
+	 * Passivate some of the given processes, whose node is gone, without reading their
+	 * state. An entry must not change between the decision and its passivation. The entry
+	 * gets the epoch of the request, as in a {@linkplain #take take}, and the
+	 * {@link SleepRequest#base()} is ignored. Missing and removed entries are skipped.
+	 * <p>
+	 * The default implementation passivates nothing, so a failover activates all
+	 * processes.
+	 * @param hub the hub id
+	 * @param ids the process ids
+	 * @param decision receives each entry with its {@link ListedProcess#calls()}, and
+	 * returns the request for it, or {@code null} to leave the entry unchanged
+	 * @return the ids of the processes that were passivated
+	 */
+	default Set<String> sleepIf(String hub, Collection<String> ids,
+			Function<ListedProcess, @Nullable SleepRequest> decision) {
+		return Set.of();
+	}
 
 	/**
 	 * Return those of the given processes that are passivated.

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.util.Assert;
 
 import io.processhub.HubNode;
@@ -32,6 +31,7 @@ import io.processhub.process.When;
 import io.processhub.state.EncodedState;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.state.Snapshot;
+import io.processhub.state.WorkStatus;
 import io.processhub.supervisor.definition.Replica;
 import io.processhub.supervisor.persistence.InstanceHandle;
 
@@ -383,6 +383,27 @@ final class Instance implements ProcessContext, InstanceHandle {
 	 */
 	boolean hasWork() {
 		return hasTimers() || this.lostTimers || hasSubscribers();
+	}
+
+	/**
+	 * Have a new timer or subscriber recorded in the store.
+	 */
+	void recordWork() {
+		if (this.cell.instance() == this && this.cell.persistence().onWorkAdded(this) && this.cell.turn() == null) {
+			// Outside a handler, no turn would carry out the write
+			this.cell.context.execute(this.cell::scheduleIfNeeded);
+		}
+	}
+
+	@Override
+	public WorkStatus workStatus() {
+		if (!this.cell.type().isStored() || this.cell.type().idle(id()) == null) {
+			return WorkStatus.UNKNOWN;
+		}
+		if (hasWork()) {
+			return WorkStatus.PRESENT;
+		}
+		return (this.cell.phase() == CellPhase.Phase.UP) ? WorkStatus.NONE : WorkStatus.UNKNOWN;
 	}
 
 	boolean hasTimers() {
@@ -819,6 +840,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 		synchronized (this.cell) {
 			if (this.closed) {
 				this.lostTimers = true;
+				recordWork();
 				return NO_TIMER;
 			}
 			if (this.timers == null) {
@@ -827,6 +849,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 			Assert.state(this.timers.size() < MAX_TIMERS, () -> this.cell.context.describe(id(),
 					"it has %d timers already, which is the maximum".formatted(MAX_TIMERS)));
 			this.timers.add(timer);
+			recordWork();
 		}
 		timer.start(initialDelay.isNegative() ? Duration.ZERO : initialDelay);
 		return timer;

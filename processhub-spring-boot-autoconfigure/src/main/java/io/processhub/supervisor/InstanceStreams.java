@@ -50,6 +50,7 @@ public final class InstanceStreams {
 	public void add(Stream stream) {
 		synchronized (this.cell) {
 			this.streams.add(stream);
+			this.instance.recordWork();
 		}
 	}
 

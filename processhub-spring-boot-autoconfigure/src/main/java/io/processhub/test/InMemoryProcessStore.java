@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -281,13 +282,29 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 			boolean fits = entry != null && !entry.removed && entry.epoch == request.epoch()
 					&& entry.revision >= request.base();
 			if (entry != null && fits) {
-				entry.passivated = true;
-				entry.wakeAt = request.wakeAt();
-				entry.changedAt = this.clock.instant();
+				entry.passivate(request.wakeAt(), this.clock.instant());
 			}
 			asleep.add(fits);
 		}
 		return asleep;
+	}
+
+	@Override
+	public synchronized Set<String> sleepIf(String hub, Collection<String> ids,
+			Function<ListedProcess, @Nullable SleepRequest> decision) {
+		Set<String> passivated = new HashSet<>();
+		for (String id : ids) {
+			Entry entry = entries(hub).get(id);
+			SleepRequest request = (entry != null && !entry.removed) ? decision.apply(new ListedProcess(entry.process(),
+					entry.passivated, entry.wakeAt, entry.state.calls(), entry.changedAt)) : null;
+			if (entry != null && request != null) {
+				entry.revision = (entry.epoch != request.epoch()) ? -Math.abs(entry.revision) : entry.revision;
+				entry.epoch = request.epoch();
+				entry.passivate(request.wakeAt(), this.clock.instant());
+				passivated.add(id);
+			}
+		}
+		return passivated;
 	}
 
 	@Override
@@ -490,6 +507,12 @@ public class InMemoryProcessStore implements WorkflowProcessStore {
 
 		private StoredProcess process() {
 			return new StoredProcess(this.id, this.incarnation, this.epoch, this.node, this.spec);
+		}
+
+		private void passivate(@Nullable Instant wakeAt, Instant now) {
+			this.passivated = true;
+			this.wakeAt = wakeAt;
+			this.changedAt = now;
 		}
 
 		private Set<Long> ended() {

@@ -8,19 +8,23 @@ package io.processhub.contract;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.util.ReflectionUtils;
 
 import io.processhub.directory.Slots;
 import io.processhub.store.EntryVersion;
+import io.processhub.store.ListedProcess;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.RemoveRequest;
 import io.processhub.store.SleepRequest;
@@ -283,6 +287,46 @@ public abstract class ProcessStoreContract {
 		assertThat(save(20, 1, "a")).isTrue();
 		remove(1, 0);
 		assertThat(sleep(20, null)).isFalse();
+	}
+
+	@Test
+	void conditionalPassivationRaisesTheEpochAndKeepsTheState() {
+		assumeTrue(supportsConditionalPassivation());
+		Instant wakeAt = Instant.parse("2002-02-03T04:05:06.789Z");
+		take(1, 10);
+		save(10, 5, "a");
+		List<ListedProcess> seen = new ArrayList<>();
+		Set<String> passivated = store().sleepIf(HUB, List.of(this.id, "nobody"), (entry) -> {
+			seen.add(entry);
+			return new SleepRequest(this.id, 20, wakeAt);
+		});
+
+		assertThat(passivated).containsExactly(this.id);
+		assertThat(seen).singleElement().satisfies((entry) -> {
+			assertThat(entry.process().incarnation()).isEqualTo(1);
+			assertThat(entry.process().epoch()).isEqualTo(10);
+			assertThat(entry.calls()).isEqualTo(bytes("calls of a"));
+		});
+		assertThat(due(wakeAt)).containsExactly(this.id);
+		assertThat(save(10, 6, "late")).isFalse();
+		assertThat(take(1, 10)).isEqualTo(new TakeResult(20, false, null));
+		assertThat(text(take(1, 20))).isEqualTo("a");
+		assertThat(save(20, 1, "b")).isTrue();
+		assertThat(text(take(1, 30))).isEqualTo("b");
+	}
+
+	@Test
+	void conditionalPassivationSkipsDeclinedAndRemovedProcesses() {
+		take(1, 10);
+		assertThat(store().sleepIf(HUB, List.of(this.id), (entry) -> null)).isEmpty();
+		assertThat(save(10, 1, "a")).isTrue();
+		remove(1, 0);
+		assertThat(store().sleepIf(HUB, List.of(this.id), (entry) -> new SleepRequest(this.id, 20, null))).isEmpty();
+		assertThat(asleep()).isEmpty();
+	}
+
+	private boolean supportsConditionalPassivation() {
+		return !ReflectionUtils.findMethod(store().getClass(), "sleepIf", (Class<?>[]) null).isDefault();
 	}
 
 	@Test

@@ -174,6 +174,7 @@ class ReplayTests {
 		this.first.take("m2", Lane.CONTROL,
 				Frame.begin(MessageKind.ADOPT, 0, 64)
 					.writeAll(List.of(garbled), (to, each) -> each.writeTo(to))
+					.writeBoolean(false)
 					.toByteArray());
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.cluster.directory().get(id)).isEqualTo(record);

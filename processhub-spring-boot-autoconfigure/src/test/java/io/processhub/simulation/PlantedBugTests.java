@@ -6,8 +6,11 @@
 package io.processhub.simulation;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.processhub.store.HandledMessage;
+import io.processhub.store.ListedProcess;
 import io.processhub.store.MessageStore;
+import io.processhub.store.SleepRequest;
 import io.processhub.store.StateCommit;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,6 +74,43 @@ class PlantedBugTests {
 						.map(HandledMessage.class::cast)
 						.toList());
 			return commit;
+		});
+	}
+
+	@Test
+	void failoverThatPassivatesAProcessWithATimerIsFound() {
+		assertFailoverBreaks("D5", (entry, request) -> (request != null) ? request
+				: new SleepRequest(entry.process().id(), entry.process().epoch(), null));
+	}
+
+	@Test
+	void failoverThatActivatesAProcessWithoutWorkIsFound() {
+		assertFailoverBreaks("I3", (entry, request) -> null);
+	}
+
+	@Test
+	void failoverThatForgetsAReminderIsFound() {
+		assertFailoverBreaks("D3",
+				(entry, request) -> (request != null) ? new SleepRequest(request.id(), request.epoch(), null) : null);
+	}
+
+	private static void assertFailoverBreaks(String invariant,
+			BiFunction<ListedProcess, SleepRequest, SleepRequest> mistake) {
+		assertFound(invariant, new LampsPlan() {
+
+			@Override
+			SimulatedStore store(SimulatedWorld world) {
+				return new SimulatedStore(world) {
+
+					@Override
+					public Set<String> sleepIf(String hub, Collection<String> ids,
+							Function<ListedProcess, SleepRequest> decision) {
+						return super.sleepIf(hub, ids, (entry) -> mistake.apply(entry, decision.apply(entry)));
+					}
+
+				};
+			}
+
 		});
 	}
 

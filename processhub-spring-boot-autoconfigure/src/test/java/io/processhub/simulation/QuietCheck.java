@@ -62,6 +62,7 @@ final class QuietCheck {
 		problem = (problem != null) ? problem : this.workload.rooms().problem(directory);
 		problem = (problem != null) ? problem : this.cluster.workflows().outcomes().problem();
 		problem = (problem != null) ? problem : this.cluster.accounts().problem();
+		problem = (problem != null) ? problem : this.cluster.lamps().problem(directory);
 		problem = (problem != null) ? problem : this.cluster.workflows().keyedCalls().problem();
 		problem = (problem != null) ? problem : running(directory);
 		problem = (problem != null) ? problem : replicas(directory);
@@ -79,6 +80,7 @@ final class QuietCheck {
 		}
 		Set<String> risen = new TreeSet<>(present);
 		risen.removeIf(Rooms::isOwn);
+		risen.removeIf(Lamps::isOwn);
 		risen.removeIf(Workflows::isOwn);
 		risen.removeIf((id) -> id.startsWith(Accounts.TYPE));
 		risen.removeAll(this.workload.acknowledged());
@@ -104,6 +106,8 @@ final class QuietCheck {
 			wanted.computeIfAbsent(record.process(), (id) -> new TreeMap<>())
 				.put(allowed ? node : node + ", which it may not", record.epoch());
 		});
+		// The lamps compare their instances with the directory themselves
+		wanted.keySet().removeIf(Lamps::isOwn);
 		// The ledger does not see the instances of queues, which are built in
 		wanted.entrySet()
 			.removeIf((each) -> each.getKey().startsWith(TaskType.PREFIX) && !each.getValue().containsKey("nowhere"));

@@ -61,6 +61,8 @@ final class SimulatedCluster {
 
 	private final Accounts accounts = new Accounts(this);
 
+	private final Lamps lamps = new Lamps(this);
+
 	private final QuorumOutlook quorum = new QuorumOutlook(this);
 
 	private final SlowHandlers slowHandlers = new SlowHandlers();
@@ -158,6 +160,10 @@ final class SimulatedCluster {
 
 	Accounts accounts() {
 		return this.accounts;
+	}
+
+	Lamps lamps() {
+		return this.lamps;
 	}
 
 	Workflows workflows() {

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
@@ -33,6 +33,7 @@ import io.processhub.store.CommitReader;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.EntryVersion;
 import io.processhub.store.JournalStore;
+import io.processhub.store.ListedProcess;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageStore;
 import io.processhub.store.MissingMessageException;
@@ -172,6 +173,12 @@ class SimulatedStore extends InMemoryProcessStore {
 	@Override
 	public List<Boolean> sleep(String hub, List<SleepRequest> requests) {
 		return maybe(() -> super.sleep(hub, requests));
+	}
+
+	@Override
+	public Set<String> sleepIf(String hub, Collection<String> ids,
+			Function<ListedProcess, @Nullable SleepRequest> decision) {
+		return maybe(() -> super.sleepIf(hub, ids, decision));
 	}
 
 	@Override

@@ -213,6 +213,13 @@ class SimulationPlan {
 	}
 
 	/**
+	 * Return whether there are {@link Lamps}, too.
+	 */
+	boolean hasLamps() {
+		return false;
+	}
+
+	/**
 	 * Return whether there are {@link Workflows}, too.
 	 */
 	boolean hasWorkflows() {
@@ -322,6 +329,9 @@ class SimulationPlan {
 		Map<String, ProcessType> types = new TreeMap<>(Map.of(TYPE, kept.withOnDemand(onDemand)));
 		if (hasAccounts()) {
 			types.put(Accounts.TYPE, member.cluster().accounts().type(member));
+		}
+		if (hasLamps()) {
+			types.put(Lamps.TYPE, member.cluster().lamps().type(member));
 		}
 		if (hasWorkflows()) {
 			workflowTypes(member).forEach((each) -> types.put(each.name(), each));

@@ -85,6 +85,9 @@ final class SimulationRun {
 		if (this.cluster.plan().hasWorkflows()) {
 			this.cluster.workflows().runUntil(begin + 60_000);
 		}
+		if (this.cluster.plan().hasLamps()) {
+			this.cluster.lamps().callUntil(begin + 60_000);
+		}
 		int restart = this.cluster.plan().isStored() ? this.course.actions().size() * 2 / 3 : -1;
 		for (Action action : this.course.actions()) {
 			advance(begin + action.millis());
@@ -210,6 +213,7 @@ final class SimulationRun {
 		this.cluster.members().stream().filter(SimulatedMember::isAlive).forEach(this.cluster::crash);
 		this.cluster.ledger().answered().allNodesLost();
 		this.cluster.workflows().limits().allNodesLost();
+		this.cluster.lamps().allNodesLost();
 		this.world.run(Duration.ofSeconds(1));
 		this.faults.startAgain();
 		this.world.run(Duration.ofSeconds(3));

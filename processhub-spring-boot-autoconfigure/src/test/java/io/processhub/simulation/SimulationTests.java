@@ -36,10 +36,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  * <ul>
  * <li>I1: No two nodes handle messages of a process under the same epoch</li>
  * <li>I2: Acknowledged starts, stops and declared sets have taken effect. Calls fail only
- * if a fault excuses it</li>
+ * if a fault excuses it. An on-demand process runs if it has a timer, and otherwise runs
+ * or is passivated</li>
  * <li>I3: When all is quiet, every process runs exactly where the directory says, under
- * its epoch, with the right instances and roles, and every registry equals the
- * directory</li>
+ * its epoch, with the right instances and roles, and every registry equals the directory.
+ * A restart activates no on-demand process without work</li>
  * <li>I4: An instance starts with the state that the previous one handed over or crashed
  * with, or with a recent copy if it is {@code PERIODIC} and its node was lost. The
  * previous one handles nothing afterwards. An answered call was handled once, and a sent
@@ -53,6 +54,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * that a caller has seen in a reply</li>
  * <li>D3: Each of its instances starts with these messages, and its reminders fire</li>
  * <li>D4: No call is counted twice</li>
+ * <li>D5: I2 also holds after a restart of all nodes</li>
  * <li>D7: A durable message changes the state of its process once, and in order, although
  * commits fail or land late. None is left</li>
  * <li>D8: A reply has every message that a caller had seen before the call was sent, even
@@ -215,6 +217,11 @@ class SimulationTests {
 			}
 
 		}, seeds() / 4);
+	}
+
+	@Test
+	void invariantsHoldWhileOnlyProcessesWithWorkFailOver() {
+		checkInvariants(new LampsPlan(), seeds() / 4);
 	}
 
 	@Test

@@ -67,6 +67,14 @@ class SnapshotFormatTests {
 	}
 
 	@Test
+	void workFollowsAllSectionsOfTheReminders() {
+		assertFormat(Snapshot.EMPTY.withWork(WorkStatus.NONE), "b1070000000000000000");
+		assertFormat(Snapshot.EMPTY.withWork(WorkStatus.PRESENT), "b1070000000000000100");
+		Snapshot read = SnapshotFormat.read(SnapshotFormat.write(COMPLETE.withWork(WorkStatus.PRESENT)));
+		assertThat(read).usingRecursiveComparison().isEqualTo(COMPLETE.withWork(WorkStatus.PRESENT));
+	}
+
+	@Test
 	void jsonOfANodeThatDoesNotStoreTheTypeIsMarked() {
 		Snapshot snapshot = Snapshot.of(new EncodedState(EncodedState.Encoding.UNSTORED_JSON, 1, JSON), Reminders.NONE);
 		byte[] bytes = SnapshotFormat.write(snapshot);

@@ -91,9 +91,9 @@ public final class RowLocks {
 				}
 				if (!this.held.isEmpty()) {
 					switch (method.getName()) {
-						case "take", "save", "remove", "sleep", "updateSpecs", "removeAsleep", "removeIf",
-								"removeWithJournalIf", "add", "complete", "fail", "repeat", "drop",
-								"replaceWithDeadLetter" ->
+						case "take", "save", "remove", "removeAndConfirm", "sleep", "sleepIf", "updateSpecs",
+								"removeAsleep", "removeIf", "removeWithJournalIf", "add", "complete", "fail", "repeat",
+								"drop", "replaceWithDeadLetter" ->
 							check(arguments[1]);
 						case "cancel" -> checkRow("key " + arguments[1]);
 						default -> {

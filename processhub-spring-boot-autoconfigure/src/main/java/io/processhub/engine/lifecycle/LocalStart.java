@@ -50,6 +50,7 @@ import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.BatchListener;
 import io.processhub.supervisor.ProcessSupervisor;
+import io.processhub.supervisor.definition.ProcessType;
 
 /**
  * Starts processes on this node: claims their ids in the directory, then runs them.
@@ -371,12 +372,18 @@ public final class LocalStart {
 			return CompletableFuture.completedStage(null);
 		}
 		return this.directory.read(repeated.stream().map(ProcessRecord::id).toList())
-			.thenAccept((replies) -> replies.forEach((id, reply) -> {
-				if (!reply.done()) {
-					outcomes.put(id,
-							this.startErrors.failed(id, new TimeoutException("The process did not start in time")));
-				}
-			}));
+			.thenAccept((replies) -> repeated.stream()
+				.filter((record) -> !Objects.requireNonNull(replies.get(record.id())).done())
+				.forEach((record) -> outcomes.putAll(gone(record.spec()))));
+	}
+
+	private Map<String, StartOutcome> gone(StoredSpec spec) {
+		ProcessType type = this.context.types().get(spec.type());
+		return (type != null && type.isStored() && type.idle(spec.id()) != null)
+				? this.startErrors.fail(List.of(spec), Reason.UNAVAILABLE,
+						"A failover may have passivated this process; retry the start")
+				: Map.of(spec.id(),
+						this.startErrors.failed(spec.id(), new TimeoutException("The process did not start in time")));
 	}
 
 	/**

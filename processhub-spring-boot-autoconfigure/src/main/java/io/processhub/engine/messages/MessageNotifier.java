@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -99,6 +101,11 @@ public final class MessageNotifier {
 
 	private final CommitReads commitReads;
 
+	/**
+	 * Receives the record of a process that gets a message after its node has left.
+	 */
+	private final Consumer<ProcessRecord> orphans;
+
 	private final AbsentRecipients absent;
 
 	private final ParkedRequests parked;
@@ -107,7 +114,9 @@ public final class MessageNotifier {
 
 	public MessageNotifier(HubContext context, Registry registry, Nodes nodes, Requests requests,
 			NodeReadiness readiness, ProcessCreator creator, MessageReader reader, AbsentRecipients absent,
-			ParkedRequests parked, WorkflowMessages messages, CommitReads commitReads) {
+			ParkedRequests parked, WorkflowMessages messages, CommitReads commitReads,
+			Consumer<ProcessRecord> orphans) {
+		this.orphans = orphans;
 		this.commitReads = commitReads;
 		this.absent = absent;
 		this.parked = parked;
@@ -217,6 +226,15 @@ public final class MessageNotifier {
 					(writer) -> writer.writeAll(ids, WireWriter::writeString)
 						.writeAll(oldTasks,
 								(out, head) -> out.writeString(head.processId()).writeLong(head.firstId())));
+		}
+		else {
+			// Older messages wait for the failover, which wakes their recipients at a
+			// pace
+			recipients.stream()
+				.filter((each) -> each.firstId() == JUST_SENT)
+				.map((each) -> this.registry.get(each.processId()))
+				.filter(Objects::nonNull)
+				.forEach(this.orphans);
 		}
 	}
 

@@ -84,9 +84,11 @@ public final class MoveBatches {
 
 	private final MoveRollback rollback;
 
+	private final DeparturePassivator passivator;
+
 	public MoveBatches(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			ProcessSupervisor supervisor, Router router, MixedClusterCopies copies, MoveRequests requests,
-			StatePartSender stateParts, MoveRollback rollback) {
+			StatePartSender stateParts, MoveRollback rollback, DeparturePassivator passivator) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -97,6 +99,7 @@ public final class MoveBatches {
 		this.requests = requests;
 		this.stateParts = stateParts;
 		this.rollback = rollback;
+		this.passivator = passivator;
 	}
 
 	/**
@@ -115,6 +118,8 @@ public final class MoveBatches {
 		private final boolean urgent;
 
 		private final boolean canWait;
+
+		private final boolean leaving;
 
 		/**
 		 * The processes whose state cannot be serialized, with the reasons.
@@ -166,14 +171,17 @@ public final class MoveBatches {
 		 * target
 		 * @param canWait what to do with a process whose state cannot be handed over:
 		 * {@code true} to abort its move, {@code false} to move it anyway
+		 * @param leaving whether this node is being emptied, so that processes without
+		 * work are passivated instead of moved
 		 */
-		MoveBatch(HubNode target, Map<String, ProcessRecord> records, boolean urgent, boolean canWait,
+		MoveBatch(HubNode target, Map<String, ProcessRecord> records, boolean urgent, boolean canWait, boolean leaving,
 				Consumer<MoveBatch> onSplit) {
 			this.generation = MoveBatches.this.directory.generation();
 			this.token = MoveBatches.this.context.token();
 			this.onSplit = onSplit;
 			this.inheritedSteps = Set.of();
 			this.canWait = canWait;
+			this.leaving = leaving;
 			this.target = target;
 			this.records = records;
 			this.urgent = urgent;
@@ -190,6 +198,7 @@ public final class MoveBatches {
 			this.inheritedSteps = Set.copyOf(origin.begunSteps);
 			this.begunSteps.addAll(this.inheritedSteps);
 			this.canWait = origin.canWait;
+			this.leaving = origin.leaving;
 			this.target = origin.target;
 			this.records = new LinkedHashMap<>();
 			this.urgent = origin.urgent;
@@ -346,7 +355,15 @@ public final class MoveBatches {
 					(id, process) -> oversized.computeIfAbsent(id, (key) -> withState ? process.oversized() : null));
 			return runStep(Step.SEND_OVERSIZED, oversized.keySet(), (listener) -> sendOversized(oversized, listener),
 					MoveBatch::recordAborted)
-				.thenCompose((sent) -> assign(withState));
+				.thenCompose((sent) -> passivate())
+				.thenCompose((passivated) -> assign(withState));
+		}
+
+		private CompletionStage<Void> passivate() {
+			return this.leaving
+					? MoveBatches.this.passivator.passivate(this.suspended)
+						.thenAccept((gone) -> gone.forEach(this.suspended::remove))
+					: CompletableFuture.completedStage(null);
 		}
 
 		/**

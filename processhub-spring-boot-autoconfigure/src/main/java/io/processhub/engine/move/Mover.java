@@ -380,7 +380,8 @@ public final class Mover {
 			this.round.deferred.addAndGet(declined.size());
 			Map<String, ProcessRecord> records = new LinkedHashMap<>();
 			MoveBatch batch = Mover.this.batches.new MoveBatch(this.part.target(), records, this.part.urgent(),
-					this.round.plan.canWait(), (split) -> run(split, () -> CompletableFuture.completedStage(null)));
+					this.round.plan.canWait(), this.round.plan.leaving(),
+					(split) -> run(split, () -> CompletableFuture.completedStage(null)));
 			run(batch, () -> {
 				try {
 					Mover.this.planner.begin(this.part.without(declined), this.round.plan, records);

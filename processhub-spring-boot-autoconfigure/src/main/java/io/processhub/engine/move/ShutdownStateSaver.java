@@ -50,7 +50,7 @@ import io.processhub.supervisor.ProcessSupervisor;
  * can run them. This happens if a process may only run on this node, if no other node can
  * read its state, if all other nodes are starting or leaving, or if the time for moves
  * has run out. The processes resume when this node returns or another suitable node is
- * available.
+ * available. Stored processes need no copy, and those without work are passivated.
  */
 public final class ShutdownStateSaver {
 
@@ -82,9 +82,11 @@ public final class ShutdownStateSaver {
 
 	private final ProcessRedirector redirector;
 
+	private final DeparturePassivator passivator;
+
 	public ShutdownStateSaver(HubContext context, Registry registry, Synchronizer synchronizer, Nodes nodes,
 			ProcessSupervisor supervisor, Router router, UnreadableStates unreadable, Replicas replicas,
-			MixedClusterCopies copies, Mover mover, ProcessRedirector redirector) {
+			MixedClusterCopies copies, Mover mover, ProcessRedirector redirector, DeparturePassivator passivator) {
 		this.context = context;
 		this.registry = registry;
 		this.synchronizer = synchronizer;
@@ -96,6 +98,7 @@ public final class ShutdownStateSaver {
 		this.copies = copies;
 		this.mover = mover;
 		this.redirector = redirector;
+		this.passivator = passivator;
 	}
 
 	/**
@@ -142,6 +145,14 @@ public final class ShutdownStateSaver {
 				.formatted(this.context.hubId(), unreadable.size(), this.context.node(), first,
 						this.unreadable.reason(first)));
 		}
+	}
+
+	private CompletionStage<Void> passivateOrSave(Map<String, CapturedState> suspended) {
+		return this.passivator.passivate(suspended).thenCompose((gone) -> {
+			Map<String, CapturedState> others = new LinkedHashMap<>(suspended);
+			others.keySet().removeAll(gone);
+			return saveState(others);
+		});
 	}
 
 	private CompletionStage<Void> saveState(Map<String, CapturedState> suspended) {
@@ -233,7 +244,7 @@ public final class ShutdownStateSaver {
 		private CompletionStage<Void> stopAndSave(List<String> ids) {
 			return CompletionGroups.<CapturedState>run(ShutdownStateSaver.this.context, ids,
 					(listener) -> ShutdownStateSaver.this.supervisor.suspend(ids, this.reason, listener),
-					(group) -> saveState(group.results()).thenRun(() -> {
+					(group) -> passivateOrSave(group.results()).thenRun(() -> {
 						if (this.saved.addAll(group.results().keySet())) {
 							this.deadline.extend();
 						}

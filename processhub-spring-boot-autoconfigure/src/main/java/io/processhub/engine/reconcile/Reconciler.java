@@ -62,6 +62,8 @@ public final class Reconciler {
 
 	private final Takeover takeover;
 
+	private final OrphanBacklog backlog;
+
 	private final Pins pins;
 
 	/**
@@ -80,7 +82,7 @@ public final class Reconciler {
 
 	public Reconciler(HubContext context, Synchronizer synchronizer, HookEvents events, NodeReadiness readiness,
 			ReconcileTrigger trigger, UnreadableStates unreadable, Replicator replicator, Mover mover,
-			Takeover takeover, Pins pins) {
+			Takeover takeover, OrphanBacklog backlog, Pins pins) {
 		this.pins = pins;
 		this.context = context;
 		this.synchronizer = synchronizer;
@@ -91,6 +93,7 @@ public final class Reconciler {
 		this.replicator = replicator;
 		this.mover = mover;
 		this.takeover = takeover;
+		this.backlog = backlog;
 	}
 
 	public void start() {
@@ -193,7 +196,8 @@ public final class Reconciler {
 		}
 		boolean all = this.rebalancing.getAndSet(false);
 		return TimeLimit
-			.withDirectoryTimeout(this.context, "processes to be taken over", this.takeover.takeOverFromDeparted())
+			.withDirectoryTimeout(this.context, "processes to be taken over",
+					this.backlog.takeOver(this.takeover.findInherited()))
 			.thenCompose((taken) -> moveMisplaced(all))
 			.thenCompose((moved) -> this.replicator.addAllMissing())
 			.handle((done, failure) -> {

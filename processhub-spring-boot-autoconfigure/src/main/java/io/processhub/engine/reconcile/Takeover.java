@@ -8,6 +8,7 @@ package io.processhub.engine.reconcile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 import org.apache.commons.logging.Log;
@@ -118,12 +120,10 @@ public final class Takeover {
 	}
 
 	/**
-	 * Take over the processes that the registry assigns to departed nodes and that now
-	 * belong on this node.
-	 * @return completes when the directory has processed the claims; fails if the
-	 * directory did not respond
+	 * Find the processes that the registry assigns to departed nodes and that now belong
+	 * on this node.
 	 */
-	CompletionStage<Void> takeOverFromDeparted() {
+	List<ProcessRecord> findInherited() {
 		Cluster cluster = this.loads.takeover();
 		List<ProcessRecord> mine = new ArrayList<>();
 		for (String node : this.registry.nodes()) {
@@ -138,7 +138,7 @@ public final class Takeover {
 		if (!mine.isEmpty()) {
 			this.events.locked(true);
 		}
-		return takeOver(mine);
+		return mine;
 	}
 
 	/**
@@ -163,6 +163,10 @@ public final class Takeover {
 	 * directory did not respond
 	 */
 	CompletionStage<Void> takeOver(Collection<ProcessRecord> records) {
+		return takeOver(records, Screening.NONE);
+	}
+
+	CompletionStage<Void> takeOver(Collection<ProcessRecord> records, Screening screening) {
 		Map<String, ProcessRecord> orphans = new LinkedHashMap<>();
 		Cluster cluster = this.nodes.cluster();
 		List<ProcessRecord> reassigned = new ArrayList<>();
@@ -185,7 +189,7 @@ public final class Takeover {
 			}
 		}
 		this.synchronizer.restoreIfLost(reassigned);
-		return claim(orphans);
+		return claim(orphans, screening);
 	}
 
 	/**
@@ -212,6 +216,10 @@ public final class Takeover {
 	 * directory did not respond
 	 */
 	CompletionStage<Void> claim(Map<String, ProcessRecord> orphans) {
+		return claim(orphans, Screening.NONE);
+	}
+
+	private CompletionStage<Void> claim(Map<String, ProcessRecord> orphans, Screening screening) {
 		if (orphans.isEmpty()) {
 			return CompletableFuture.completedStage(null);
 		}
@@ -221,16 +229,18 @@ public final class Takeover {
 		orphans.values().forEach((record) -> assignments.add(assignment(record, token)));
 		HubObservation observation = this.observer.operation(HubActivity.TAKEOVER, orphans::keySet, null);
 		Set<String> unanswered = new HashSet<>(orphans.keySet());
-		List<ProcessRecord> taken = new ArrayList<>(orphans.size());
+		List<ProcessRecord> taken = Collections.synchronizedList(new ArrayList<>());
 		Map<String, Throwable> failures = new ConcurrentHashMap<>();
 		List<CompletableFuture<?>> starts = new ArrayList<>();
 		Predicate<String> wanted = (id) -> mayClaim(Objects.requireNonNull(orphans.get(id)));
 		PreviousNodes previous = (record) -> Objects.requireNonNullElse(orphans.get(record.id()), record).node();
 		return this.synchronizer.commitBySlot(assignments, wanted, (commit) -> {
 			List<ProcessRecord> accepted = accepted(commit, from);
-			taken.addAll(accepted);
 			retryOutdatedClaims(orphans, commit);
-			starts.add(this.activator.activate(accepted, previous).thenAccept(failures::putAll).toCompletableFuture());
+			starts.add(screening.screen(accepted, (active) -> {
+				taken.addAll(active);
+				return this.activator.activate(active, previous).thenAccept(failures::putAll);
+			}).toCompletableFuture());
 		}, (answered) -> {
 			unanswered.removeAll(answered);
 			this.busy.unmark(answered);
@@ -355,6 +365,23 @@ public final class Takeover {
 			.mapToLong((since) -> now - since)
 			.max()
 			.ifPresent((nanos) -> this.monitor.takenOver(running, Duration.ofNanos(nanos)));
+	}
+
+	/**
+	 * Selects the claimed processes that are activated.
+	 */
+	@FunctionalInterface
+	interface Screening {
+
+		Screening NONE = (claimed, activation) -> activation.apply(claimed);
+
+		/**
+		 * Pass processes to the activation, and dispose of the others.
+		 * @return completes when every process has been dealt with
+		 */
+		CompletionStage<?> screen(List<ProcessRecord> claimed,
+				Function<List<ProcessRecord>, CompletionStage<?>> activation);
+
 	}
 
 }

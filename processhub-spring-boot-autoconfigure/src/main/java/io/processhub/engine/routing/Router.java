@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -85,10 +86,17 @@ public final class Router {
 
 	private final Duration sendTimeout;
 
+	/**
+	 * Receives the record of a process whose node has left, each time a message has to
+	 * wait for its failover.
+	 */
+	private final Consumer<ProcessRecord> orphans;
+
 	public Router(HubContext context, Registry registry, DirectoryClient directory, Nodes nodes,
 			ProcessSupervisor supervisor, Replicas replicas, HubMonitor monitor, RemoteMessageSender remoteSender,
 			CallTable table, DeliveryErrors errors, DirectoryRestorer lost, AbsenceCheck absence,
-			ProcessCreator creator, MemoryBudget memory, Duration sendTimeout) {
+			ProcessCreator creator, Consumer<ProcessRecord> orphans, MemoryBudget memory, Duration sendTimeout) {
+		this.orphans = orphans;
 		this.sendTimeout = sendTimeout;
 		this.types = new TargetTypes(context, registry);
 		this.serializedCalls = new KeyedQueues(memory, this.types::of);
@@ -299,6 +307,7 @@ public final class Router {
 		if (member == null || !this.remoteSender.isMember(member)) {
 			// The node has left, so wait for the failover. The member list is checked in
 			// addition to the cluster view, because the view is updated later
+			this.orphans.accept(record);
 			return Attempt.WAIT;
 		}
 		if (cluster.isForeign(record.node())) {

@@ -219,7 +219,7 @@ public final class DirectoryRestorer {
 	private CompletionStage<Void> restore(NavigableSet<Integer> slots, int restored, boolean inUse) {
 		if (slots.isEmpty()) {
 			if (restored > 0) {
-				logger.info("Hub '%s' found %d processes in the store, and starts them again"
+				logger.info("Hub '%s' found %d processes in the store that were active, and recovers them"
 					.formatted(this.context.hubId(), restored));
 			}
 			return CompletableFuture.completedStage(null);

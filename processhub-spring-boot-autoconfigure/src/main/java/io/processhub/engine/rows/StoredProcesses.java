@@ -357,13 +357,22 @@ public final class StoredProcesses {
 	public CompletionStage<Void> add(Collection<ProcessRecord> processes) {
 		List<TakeRequest> requests = processes.stream()
 			.filter((record) -> record.replicaNumber() == 0 && isStored(record.spec().type()))
-			.map((record) -> new TakeRequest(record.id(), Slots.of(record.id()), record.incarnation(), record.epoch(),
-					record.node(), this.taker.spec(this.types.get(record.spec().type()), record.spec()),
+			.map((record) -> new TakeRequest(record.id(), Slots.of(record.id()), record.incarnation(),
+					epochToAdd(record), record.node(),
+					this.taker.spec(this.types.get(record.spec().type()), record.spec()),
 					HubContext.isActivationToken(record.incarnation()) ? TakeCause.WOKEN : TakeCause.STARTED))
 			.toList();
 		return requests.isEmpty() ? CompletableFuture.completedStage(null)
 				: this.store.retryUntilDone(requests, (store, some) -> store.take(this.context.hubId(), some))
 					.thenApply((taken) -> null);
+	}
+
+	/**
+	 * Return an epoch below that of a later assignment, whose node may have passivated
+	 * the row. Taking the row under the same epoch would mark it as active again.
+	 */
+	private static long epochToAdd(ProcessRecord record) {
+		return (record.token() == record.incarnation()) ? record.epoch() : record.epoch() - 1;
 	}
 
 	/**

@@ -27,7 +27,6 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -96,6 +95,8 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	private final Tombstones tombstones;
 
 	private final PassivatedRows passivated;
+
+	private final OrphanedRows orphaned;
 
 	private final RemovedRows removed;
 
@@ -175,6 +176,7 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 		this.taken = new TakenRows(this.jdbc, this.table, clock, this.states, this.tombstones);
 		this.takes = new PostgresqlTakes(dataSource, this.transaction, this.table, clock);
 		this.passivated = new PassivatedRows(this.jdbc, this.transaction, this.table, clock);
+		this.orphaned = new OrphanedRows(this.jdbc, this.transaction, this.table, clock);
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
 		this.watches = new TransactionWatches(new TransactionMarkers(dataSource, this.table, clock),
 				this.transaction.waits(), this.transaction.barrier());
@@ -321,6 +323,12 @@ public final class JdbcProcessStore implements WorkflowProcessStore {
 	@Override
 	public List<Boolean> sleep(String hub, List<SleepRequest> requests) {
 		return this.passivated.passivate(hub, requests);
+	}
+
+	@Override
+	public Set<String> sleepIf(String hub, Collection<String> ids,
+			Function<ListedProcess, @Nullable SleepRequest> decision) {
+		return this.orphaned.passivateIf(hub, ids, decision);
 	}
 
 	@Override

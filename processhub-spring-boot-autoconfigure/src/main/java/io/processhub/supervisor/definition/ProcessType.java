@@ -257,6 +257,14 @@ public record ProcessType(String name, RestartPolicy restart, @Nullable Duration
 		}
 
 		/**
+		 * Return whether an instance may use its context while it starts, for example to
+		 * set a timer. If not, an activation without a message has no effect.
+		 */
+		default boolean mayActOnStart() {
+			return true;
+		}
+
+		/**
 		 * Return the object behind the proxies of an instance.
 		 */
 		default Object unwrap(Object instance) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
+import io.processhub.state.WorkStatus;
 
 /**
  * The view that a {@link StatePersistence} has of one instance of its process.
@@ -104,6 +105,14 @@ public interface InstanceHandle {
 	 * Return whether the class of the process has state.
 	 */
 	boolean isStateful();
+
+	/**
+	 * Return what a snapshot is to say about the work of the instance. Called under the
+	 * monitor of the cell.
+	 */
+	default WorkStatus workStatus() {
+		return WorkStatus.UNKNOWN;
+	}
 
 	/**
 	 * Return the application's object without its proxies.

@@ -345,6 +345,14 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	public abstract void onRemindersChanged();
 
 	/**
+	 * Record that the instance has set a timer or has gained a subscriber.
+	 * @return whether that has made a write due
+	 */
+	public boolean onWorkAdded(InstanceHandle instance) {
+		return false;
+	}
+
+	/**
 	 * Record that the loop of a background process has returned without a crash, leaving
 	 * the final state of its instance.
 	 */

@@ -23,6 +23,7 @@ import io.processhub.state.EncodedState;
 import io.processhub.state.PendingMessage;
 import io.processhub.state.Reminder;
 import io.processhub.state.Snapshot;
+import io.processhub.state.WorkStatus;
 import io.processhub.supervisor.persistence.MessageOutput.Source;
 import io.processhub.time.HubScheduler;
 import io.processhub.work.Worker;
@@ -76,6 +77,13 @@ final class WriteThroughPersistence extends DurablePersistence {
 	 */
 	private @Nullable RefusedReminder refusedReminder;
 
+	/**
+	 * Whether the row says that the process has work, or a write that says so has been
+	 * requested. The end of the work is not worth a write of its own. Guarded by the
+	 * monitor of the cell.
+	 */
+	private boolean workRecorded;
+
 	WriteThroughPersistence(CellHandle cell, boolean stored) {
 		super(cell);
 		this.gate = new OutputGate(cell);
@@ -90,6 +98,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 	public void onStart(Snapshot snapshot) {
 		this.cell.restoreReminders(snapshot.reminders());
 		this.gate.begin(snapshot, this.stored);
+		this.workRecorded = snapshot.work() == WorkStatus.PRESENT;
 		StoreCommits current = this.commits;
 		if (current != null) {
 			current.onStart();
@@ -355,7 +364,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 			if (!changed) {
 				settle(messages, false);
 			}
-			snapshot = (changed && isAvailable()) ? snapshot(state).withMessages(messages) : null;
+			snapshot = (changed && isAvailable()) ? snapshotToWrite(state).withMessages(messages) : null;
 		}
 		if (snapshot == null && !confirming) {
 			acknowledged(state);
@@ -408,8 +417,16 @@ final class WriteThroughPersistence extends DurablePersistence {
 	@Override
 	public Snapshot snapshot(@Nullable EncodedState state) {
 		synchronized (this.cell) {
-			return Snapshot.of(state, this.gate.calls(), this.cell.reminders());
+			InstanceHandle instance = this.cell.instance();
+			return Snapshot.of(state, this.gate.calls(), this.cell.reminders())
+				.withWork((instance != null) ? instance.workStatus() : WorkStatus.UNKNOWN);
 		}
+	}
+
+	private Snapshot snapshotToWrite(@Nullable EncodedState state) {
+		Snapshot snapshot = snapshot(state);
+		this.workRecorded &= snapshot.work() == WorkStatus.PRESENT;
+		return snapshot;
 	}
 
 	/**
@@ -421,12 +438,12 @@ final class WriteThroughPersistence extends DurablePersistence {
 	Snapshot snapshotWithCurrentCall(@Nullable EncodedState state, @Nullable RecordedReply reply) {
 		long callId = this.cell.currentCallId();
 		if (callId == 0) {
-			return snapshot(state);
+			return snapshotToWrite(state);
 		}
 		this.recordedReply = reply;
 		this.gate.requestWrite();
 		this.gate.recordCall(callId, (reply != null) ? reply : RecordedReply.notKept());
-		Snapshot snapshot = snapshot(state);
+		Snapshot snapshot = snapshotToWrite(state);
 		// Keep the reply in the snapshot only, and clear it in the live deduplication
 		// table, because it becomes valid only if the snapshot is committed
 		this.gate.recordCall(callId, RecordedReply.notKept());
@@ -554,6 +571,16 @@ final class WriteThroughPersistence extends DurablePersistence {
 	@Override
 	public void onRemindersChanged() {
 		this.gate.requestWrite();
+	}
+
+	@Override
+	public boolean onWorkAdded(InstanceHandle instance) {
+		if (this.workRecorded || instance.workStatus() != WorkStatus.PRESENT) {
+			return false;
+		}
+		this.workRecorded = true;
+		this.gate.requestWrite();
+		return true;
 	}
 
 	@Override
