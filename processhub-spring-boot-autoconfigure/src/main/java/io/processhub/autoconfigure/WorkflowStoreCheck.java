@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 
 import io.processhub.context.HubConfigurationException;
-import io.processhub.logging.ErrorText;
-import io.processhub.store.JournalStore;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StoreCodec;
 import io.processhub.supervisor.definition.ProcessType;
@@ -64,31 +62,17 @@ final class WorkflowStoreCheck {
 					"Set 'processhub.hubs.%s.durability.when-store-fails' to 'wait', move the type to another hub, or remove 'journal'."
 						.formatted(hub));
 		}
-		String description = "The process type '%s' has a journal, which its store cannot keep."
-			.formatted(type.currentName());
-		JournalStore journal = (store != null) ? store.journal() : null;
-		if (store == null || journal == null) {
-			throw new HubConfigurationException(hub, description, USE_JDBC + USE_MEMORY);
-		}
-		try {
-			// Entries are committed through the message store
-			store.messages();
-		}
-		catch (UnsupportedOperationException ex) {
-			throw new HubConfigurationException(hub, description, ErrorText.message(ex), ex);
+		if (store == null) {
+			throw new HubConfigurationException(hub,
+					"The process type '%s' has a journal, which needs a store.".formatted(type.currentName()),
+					USE_JDBC + USE_MEMORY);
 		}
 	}
 
 	private static void checkMessages(String hub, String subject, @Nullable ProcessStore store) {
-		String description = subject + " needs a store  for durable messages.";
-		try {
-			if (store == null) {
-				throw new HubConfigurationException(hub, description, USE_JDBC + USE_MEMORY);
-			}
-			store.messages();
-		}
-		catch (UnsupportedOperationException ex) {
-			throw new HubConfigurationException(hub, description, ErrorText.message(ex), ex);
+		if (store == null) {
+			throw new HubConfigurationException(hub, subject + " needs a store for durable messages.",
+					USE_JDBC + USE_MEMORY);
 		}
 	}
 

@@ -14,7 +14,6 @@ import org.springframework.util.Assert;
 
 import io.processhub.cluster.MemberListStore;
 import io.processhub.engine.database.StoreTime;
-import io.processhub.logging.ErrorText;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.ProcessStore;
 import io.processhub.supervisor.CommitFaults;
@@ -47,24 +46,6 @@ public record HubEngineStore(ProcessStore store, Executor executor, @Nullable Me
 	 */
 	public HubEngineStore(ProcessStore store, Executor executor, @Nullable MessagePolicy messages) {
 		this(store, executor, messages, executor, CommitFaults.NONE);
-	}
-
-	/**
-	 * Explain why durable messages are not available.
-	 * @return a hint for the user, or {@code null} if durable messages are available
-	 */
-	static @Nullable String whyNoMessages(@Nullable HubEngineStore store) {
-		if (store == null || store.messages() == null) {
-			return "Add spring-boot-starter-jdbc with a DataSource, and leave 'processhub.store.type' unset. "
-					+ "Tests without a supported database can set the property to 'memory'";
-		}
-		try {
-			store.store().messages();
-			return null;
-		}
-		catch (UnsupportedOperationException ex) {
-			return ErrorText.message(ex);
-		}
 	}
 
 	/**

@@ -604,18 +604,18 @@ final class HubParts {
 		this.failedReminders = new FailedReminders(this.context, this.nodes, this.requests, this.supervisor,
 				this.catalog, this.sender, this.sleeping, this.commands);
 		this.journalCleaner = new JournalCleaner(this.context, this.nodes, readiness, requests);
-		this.durable = (store != null && store.messages() != null && HubEngineStore.whyNoMessages(store) == null)
-				? DurableParts.create(this, store,
-						new MessageTable(this.context, requests, store.store().messages(), store.messages()), requests,
-						readiness, specs, observer)
-				: null;
+		this.durable = (store != null && store.messages() != null) ? DurableParts.create(this, store,
+				new MessageTable(this.context, requests, store.store().messages(), store.messages()), requests,
+				readiness, specs, observer) : null;
 		this.expiry = new ProcessExpiry(this.context, this.nodes, readiness, requests,
 				(this.durable != null) ? this.durable.table()::mayHaveMessages : (id) -> false);
 	}
 
 	DurableMessages messages() {
-		Assert.state(this.durable != null, () -> "Hub '%s' has no store for durable messages. %s"
-			.formatted(this.context.hubId(), HubEngineStore.whyNoMessages(this.ports.store())));
+		Assert.state(this.durable != null,
+				() -> "Hub '" + this.context.hubId() + "' has no store for durable messages. "
+						+ "Add spring-boot-starter-jdbc with a DataSource, and leave 'processhub.store.type' unset. "
+						+ "Tests without a supported database can set the property to 'memory'");
 		return this.durable;
 	}
 

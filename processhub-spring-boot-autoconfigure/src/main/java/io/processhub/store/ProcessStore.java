@@ -263,17 +263,14 @@ public interface ProcessStore {
 	/**
 	 * Return the store for durable messages. This method does not block.
 	 * @return the message store
-	 * @throws UnsupportedOperationException if this store does not support durable
-	 * messages, with a message that explains how to enable them
 	 */
 	MessageStore messages();
 
 	/**
-	 * Return the store for journals, which also requires {@link #messages()}. This method
-	 * does not block.
-	 * @return the journal store, or {@code null} if journals are not supported
+	 * Return the store for journals. This method does not block.
+	 * @return the journal store
 	 */
-	@Nullable JournalStore journal();
+	JournalStore journal();
 
 	/**
 	 * Return the clock of the database, which all nodes then follow for the due times of

@@ -218,14 +218,9 @@ final class InMemoryEngineFactory implements HubEngineFactory, AutoCloseable {
 	 * store interface cannot report which message is due first.
 	 */
 	private boolean hasDelayedMessagesInOtherStore() {
-		try {
-			return !(this.store instanceof InMemoryProcessStore) && this.hubs.keySet()
-				.stream()
-				.anyMatch((hub) -> !this.store.messages().listAfter(hub, MessageStatus.DELAYED, "", 1).isEmpty());
-		}
-		catch (UnsupportedOperationException ex) {
-			return false;
-		}
+		return !(this.store instanceof InMemoryProcessStore) && this.hubs.keySet()
+			.stream()
+			.anyMatch((hub) -> !this.store.messages().listAfter(hub, MessageStatus.DELAYED, "", 1).isEmpty());
 	}
 
 	/**

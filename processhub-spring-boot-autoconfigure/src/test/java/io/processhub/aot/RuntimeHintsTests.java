@@ -56,6 +56,7 @@ import io.processhub.wire.WireException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.proxies;
 import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.reflection;
+import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.resource;
 
 /**
  * Tests of the hints that ahead-of-time processing of an application gives for a native
@@ -98,6 +99,12 @@ class RuntimeHintsTests {
 		assertThat(reflection().onMethodInvocation(method(Account.class, "deposit"))).accepts(hints);
 		assertThat(reflection().onMethodInvocation(method(Account.class, "list"))).accepts(hints);
 		assertThat(reflection().onMethodInvocation(method(Generic.class, "on"))).accepts(hints);
+	}
+
+	@Test
+	void scriptsOfTheStoreCanBeRead() {
+		assertThat(resource().forResource("io/processhub/store/jdbc/migration/h2/R__processhub_001_tables.sql"))
+			.accepts(hints);
 	}
 
 	@Test

@@ -8,7 +8,6 @@ package io.processhub.contract;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -176,7 +175,7 @@ public abstract class JournalStoreContract extends MessageStoreContract {
 	}
 
 	protected final JournalStore journal() {
-		return Objects.requireNonNull(store().journal());
+		return store().journal();
 	}
 
 	/**

@@ -81,8 +81,10 @@ public final class DatabaseServer implements AutoCloseable {
 	private static DatabaseServer postgresql(Path programs, String address) {
 		Path directory = directoryOf("postgres");
 		String data = directory.resolve("data").toString();
+		// Most databases have a collation like this one, which ICU provides without a
+		// locale of the operating system
 		finish(as("postgres", programs.resolve("initdb").toString(), "-D", data, "-U", "postgres", "-A", "trust", "-E",
-				"UTF8", "--locale=C"));
+				"UTF8", "--locale=C", "--locale-provider=icu", "--icu-locale=en-US"));
 		append(Path.of(data, "pg_hba.conf"), "host all,replication all samenet trust\n");
 		return startPostgresql(programs, directory, address, FreePorts.next());
 	}

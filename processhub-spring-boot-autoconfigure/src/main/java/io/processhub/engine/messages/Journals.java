@@ -35,13 +35,13 @@ public final class Journals {
 
 	private final JournaledTypes types;
 
-	private final @Nullable JournalStore store;
+	private final JournalStore store;
 
 	private final StoreCodec codec;
 
 	private final RateLimitedLog warnings;
 
-	public Journals(HubContext context, JournaledTypes types, @Nullable JournalStore store, MessageTable table) {
+	public Journals(HubContext context, JournaledTypes types, JournalStore store, MessageTable table) {
 		this.context = context;
 		this.types = types;
 		this.store = store;
@@ -53,7 +53,7 @@ public final class Journals {
 	 * Return the journal of a process, or {@code null} if no entries are recorded.
 	 */
 	public @Nullable Journal of(String id, @Nullable JournalSettings settings) {
-		if (settings == null || this.store == null) {
+		if (settings == null) {
 			return null;
 		}
 		return new Journal(id, settings, this.context.node().name(), this.context.scheduler(), this.codec);
@@ -108,7 +108,7 @@ public final class Journals {
 	}
 
 	JournalStore store() {
-		return Objects.requireNonNull(this.store);
+		return this.store;
 	}
 
 	/**

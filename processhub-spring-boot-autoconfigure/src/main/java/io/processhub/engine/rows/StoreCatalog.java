@@ -119,12 +119,12 @@ public final class StoreCatalog {
 				: CompletableFuture.completedStage(new StoredPage<>(List.of(), null));
 	}
 
-	private StoredPage<JournalEntry> journal(@Nullable JournalStore store, JournalQuery query) {
+	private StoredPage<JournalEntry> journal(JournalStore store, JournalQuery query) {
 		String cursor = query.cursor();
 		int limit = query.limit();
-		List<StoredJournalEntry> rows = (store != null) ? store.read(this.context.hubId(), query.processId(),
+		List<StoredJournalEntry> rows = store.read(this.context.hubId(), query.processId(),
 				(cursor != null) ? Long.parseLong(cursor) : 0, !query.isOldestFirst(), limit + 1,
-				Instant.ofEpochMilli(this.context.scheduler().sharedTimeMillis())) : List.of();
+				Instant.ofEpochMilli(this.context.scheduler().sharedTimeMillis()));
 		return new StoredPage<>(rows.stream().limit(limit).map(JournalRecord::read).toList(),
 				(rows.size() > limit) ? Long.toString(rows.get(limit - 1).id()) : null);
 	}

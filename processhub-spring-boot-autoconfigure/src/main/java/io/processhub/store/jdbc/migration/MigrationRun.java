@@ -101,6 +101,9 @@ final class MigrationRun implements ConversionContext {
 		}
 		SchemaState state = withOwner(state());
 		state.verify(this.connection.prefix(), application);
+		if (state.version() == Migration.latestVersion()) {
+			retryWhileLocked(() -> PrivilegeCheck.verify(this));
+		}
 		RunningNodeCheck.verify(this.connection, this.lock);
 		Migration.after(state.version()).forEach(this::runScript);
 		Migration.after(state.dataVersion()).forEach(this::convert);

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -36,6 +37,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import io.processhub.store.jdbc.Dialect;
 import io.processhub.testing.TestTables;
@@ -162,6 +164,32 @@ class SchemaMigratorTests {
 			assertThat(migrator(this.database).isReady(null)).isFalse();
 			migrator(this.database).convert(null);
 			assertThat(migrator(this.database).isReady(null)).isTrue();
+		}
+
+		@Test
+		void firstStartNeedsOnlyThePrivilegesOnRowsAndNamesAMissingOne() {
+			assumeFalse(this.setup.isPooled(), "PgBouncer looks up users in another database");
+			createOld();
+			Scripts.runAll(this.database);
+			String user = "u" + UUID.randomUUID().toString().substring(0, 8);
+			String account = isInnodb() ? user + "@'127.0.0.1'" : user;
+			this.jdbc.execute("CREATE USER " + account + (isInnodb() ? " IDENTIFIED BY" : " PASSWORD") + " 'secret'");
+			List<String> tables = Objects.requireNonNull(this.jdbc.execute(TableDump::tables));
+			assertThat(tables).as("the tables that are checked, and the schema table")
+				.hasSize(PrivilegeCheck.tables(this.jdbc.execute(Vendor::of)).size() + 1);
+			tables.forEach((table) -> this.jdbc
+				.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON " + table + " TO " + account));
+			String url = ((DriverManagerDataSource) this.database).getUrl()
+				.replaceAll("user=\\w+&?|;DB_CLOSE_DELAY=-1", "");
+			SchemaMigrator migrator = migrator(new DriverManagerDataSource(url, user, "secret"));
+			for (String privilege : List.of("SELECT", "INSERT", "UPDATE", "DELETE")) {
+				this.jdbc.execute("REVOKE " + privilege + " ON PROCESSHUB_NODE FROM " + account);
+				assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> migrator.convert(null))
+					.withMessageContainingAll("PROCESSHUB_NODE", "Grant SELECT, INSERT, UPDATE and DELETE");
+				this.jdbc.execute("GRANT " + privilege + " ON PROCESSHUB_NODE TO " + account);
+			}
+			migrator.convert(null);
+			assertThat(migrator.isReady(null)).isTrue();
 		}
 
 		@Test
@@ -300,9 +328,8 @@ class SchemaMigratorTests {
 				pool.setDataSource(this.database);
 				pool.setMaximumPoolSize(1);
 				pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
-				boolean innodb = !this.setup.isEmbedded() && !this.setup.isPostgresql();
-				pool.setConnectionInitSql(innodb ? "SET sql_safe_updates = 1" : null);
-				String settings = innodb ? "SELECT DATABASE(), @@sql_safe_updates, @@lock_wait_timeout"
+				pool.setConnectionInitSql(isInnodb() ? "SET sql_safe_updates = 1" : null);
+				String settings = isInnodb() ? "SELECT DATABASE(), @@sql_safe_updates, @@lock_wait_timeout"
 						: "SELECT CURRENT_SCHEMA, "
 								+ (this.setup.isEmbedded() ? "LOCK_TIMEOUT()" : "CURRENT_SETTING('lock_timeout')");
 				Object before = new JdbcTemplate(pool).queryForMap(settings);
@@ -311,6 +338,10 @@ class SchemaMigratorTests {
 			}
 			assertThat(SchemaState.read(this.jdbc, "shop.hub_").isCurrent()).isTrue();
 			assertThat(this.jdbc.execute(TableDump::tables)).isEmpty();
+		}
+
+		private boolean isInnodb() {
+			return !this.setup.isEmbedded() && !this.setup.isPostgresql();
 		}
 
 		private void createOld() {

@@ -1,0 +1,61 @@
+/*
+ * Copyright 2026 the ProcessHub authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+package io.processhub.store.jdbc.migration;
+
+import java.sql.ResultSet;
+import java.util.List;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+import io.processhub.logging.ErrorText;
+
+/**
+ * Checks that the database user can use the tables that another user's scripts have
+ * created. A missing grant would otherwise show only when a feature is first used.
+ */
+final class PrivilegeCheck {
+
+	private static final List<String> TABLES = List.of("PROCESS", "MESSAGE", "JOURNAL", "NODE", "MEMBER_LIST",
+			"TRANSACTION");
+
+	private PrivilegeCheck() {
+	}
+
+	static List<String> tables(Vendor vendor) {
+		return TABLES.stream().filter((name) -> vendor != Vendor.POSTGRESQL || !name.equals("TRANSACTION")).toList();
+	}
+
+	static void verify(ConversionContext context) {
+		for (String name : tables(context.vendor())) {
+			String table = context.table(name);
+			try {
+				runOnNoRows(context.jdbc(), table);
+			}
+			catch (DataAccessException ex) {
+				if (context.vendor().isLockFailure(ex)) {
+					throw ex;
+				}
+				throw new SchemaException("",
+						"The table %s of the process store cannot be used: %s".formatted(table,
+								ErrorText.rootMessage(ex)),
+						"Grant SELECT, INSERT, UPDATE and DELETE on the tables %s to the database user."
+							.formatted(context.table("*")),
+						ex);
+			}
+		}
+	}
+
+	private static void runOnNoRows(JdbcTemplate jdbc, String table) {
+		String query = "SELECT * FROM " + table + " WHERE 1 = 0";
+		// The first column may be generated
+		String column = jdbc.query(query, (ResultSet rows) -> rows.getMetaData().getColumnName(2));
+		jdbc.update("INSERT INTO " + table + " " + query);
+		jdbc.update("UPDATE %1$s SET %2$s = %2$s WHERE 1 = 0".formatted(table, column));
+		jdbc.update("DELETE FROM " + table + " WHERE 1 = 0");
+	}
+
+}
