@@ -187,7 +187,7 @@ final class MigrationRun implements ConversionContext {
 									+ "The migration then continues.",
 							ex);
 				}
-				logger.info("The migration of the tables %s is waiting for a lock".formatted(table("*")));
+				logger.warn("The migration of the tables %s is waiting for a lock".formatted(table("*")));
 				this.lock.pause(RETRY_MILLIS);
 			}
 		}
