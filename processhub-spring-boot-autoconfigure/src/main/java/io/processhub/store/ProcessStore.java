@@ -149,8 +149,7 @@ public interface ProcessStore {
 	 * returns the request for it, or {@code null} to leave the entry unchanged
 	 * @return the ids of the processes that were passivated
 	 */
-	Set<String> sleepIf(String hub, Collection<String> ids,
-			Function<ListedProcess, @Nullable SleepRequest> decision);
+	Set<String> sleepIf(String hub, Collection<String> ids, Function<ListedProcess, @Nullable SleepRequest> decision);
 
 	/**
 	 * Return those of the given processes that are passivated.

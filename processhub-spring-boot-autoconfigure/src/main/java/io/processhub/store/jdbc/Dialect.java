@@ -43,6 +43,11 @@ public sealed interface Dialect permits StandardDialect, InnodbDialect {
 	}
 
 	/**
+	 * Return Spring Boot's id of the database, such as {@code postgresql}.
+	 */
+	String vendor();
+
+	/**
 	 * Return an expression for the milliseconds since 1970-01-01 UTC that is independent
 	 * of the time zone of the session.
 	 */

@@ -22,6 +22,11 @@ final class H2Dialect extends StandardDialect {
 	}
 
 	@Override
+	public String vendor() {
+		return "h2";
+	}
+
+	@Override
 	public boolean isLockError(SQLException error) {
 		return "HYT00".equals(error.getSQLState());
 	}

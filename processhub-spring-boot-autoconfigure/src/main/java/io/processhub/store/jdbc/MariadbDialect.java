@@ -20,6 +20,11 @@ final class MariadbDialect extends InnodbDialect {
 	}
 
 	@Override
+	public String vendor() {
+		return "mariadb";
+	}
+
+	@Override
 	public int lockTimeout(int millis) {
 		// The driver pipelines a batch, so a timeout would elapse for each locked row
 		return 0;

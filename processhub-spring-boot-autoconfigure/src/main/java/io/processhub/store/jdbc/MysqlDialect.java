@@ -20,6 +20,11 @@ final class MysqlDialect extends InnodbDialect {
 	}
 
 	@Override
+	public String vendor() {
+		return "mysql";
+	}
+
+	@Override
 	public int lockTimeout(int millis) {
 		// MySQL has no timeout below one second
 		return 1;

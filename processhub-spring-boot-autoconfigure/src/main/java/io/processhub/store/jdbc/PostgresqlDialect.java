@@ -22,6 +22,11 @@ final class PostgresqlDialect extends StandardDialect {
 	}
 
 	@Override
+	public String vendor() {
+		return "postgresql";
+	}
+
+	@Override
 	public boolean isLockError(SQLException error) {
 		return "55P03".equals(error.getSQLState());
 	}

@@ -16,9 +16,13 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+import io.processhub.store.jdbc.Dialect;
 
 /**
  * A connection of the application's pool with the settings that a migration needs.
@@ -40,6 +44,8 @@ final class MigrationConnection implements AutoCloseable {
 
 	private final JdbcTemplate jdbc;
 
+	private final Dialect dialect;
+
 	private final Vendor vendor;
 
 	private final String prefix;
@@ -52,10 +58,11 @@ final class MigrationConnection implements AutoCloseable {
 
 	private final Deque<Action> restorations = new ArrayDeque<>();
 
-	MigrationConnection(Connection connection, Vendor vendor, String prefix) {
+	MigrationConnection(Connection connection, String prefix) throws SQLException {
 		this.connection = connection;
 		this.jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
-		this.vendor = vendor;
+		this.dialect = Dialect.of(connection);
+		this.vendor = Vendor.of(connection);
 		this.prefix = prefix;
 		this.schema = prefix.contains(".") ? prefix.substring(0, prefix.lastIndexOf('.')) : null;
 	}
@@ -158,6 +165,13 @@ final class MigrationConnection implements AutoCloseable {
 
 	Vendor vendor() {
 		return this.vendor;
+	}
+
+	/**
+	 * Return whether a statement has failed because of a lock timeout or a deadlock.
+	 */
+	boolean isLockFailure(DataAccessException failure) {
+		return failure instanceof PessimisticLockingFailureException || this.dialect.isLockFailure(failure);
 	}
 
 	String prefix() {

@@ -74,11 +74,11 @@ final class MigrationLock {
 	private boolean tryReplace(@Nullable String token) {
 		try {
 			return this.connection.jdbc()
-				.update(this.update.formatted("?", "COALESCE(MIGRATION_LOCK, '') = ?"), nextToken(),
-						Objects.requireNonNullElse(token, "")) == 1;
+				.update(this.update.formatted("?", "COALESCE(MIGRATION_LOCK, '') = ? AND DATA_VERSION < ?"),
+						nextToken(), Objects.requireNonNullElse(token, ""), Migration.latestVersion()) == 1;
 		}
 		catch (DataAccessException ex) {
-			if (this.connection.vendor().isLockFailure(ex)) {
+			if (this.connection.isLockFailure(ex)) {
 				return false;
 			}
 			throw ex;

@@ -102,7 +102,7 @@ final class MigrationRun implements ConversionContext {
 		SchemaState state = withOwner(state());
 		state.verify(this.connection.prefix(), application);
 		if (state.version() == Migration.latestVersion()) {
-			retryWhileLocked(() -> PrivilegeCheck.verify(this));
+			retryWhileLocked(() -> PrivilegeCheck.verify(this.connection));
 		}
 		RunningNodeCheck.verify(this.connection, this.lock);
 		Migration.after(state.version()).forEach(this::runScript);
@@ -176,7 +176,7 @@ final class MigrationRun implements ConversionContext {
 				return;
 			}
 			catch (DataAccessException ex) {
-				if (!vendor().isLockFailure(ex)) {
+				if (!this.connection.isLockFailure(ex)) {
 					throw ex;
 				}
 				if (attempt == this.limits.lockAttempts()) {

@@ -29,21 +29,21 @@ final class PrivilegeCheck {
 		return TABLES.stream().filter((name) -> vendor != Vendor.POSTGRESQL || !name.equals("TRANSACTION")).toList();
 	}
 
-	static void verify(ConversionContext context) {
-		for (String name : tables(context.vendor())) {
-			String table = context.table(name);
+	static void verify(MigrationConnection connection) {
+		for (String name : tables(connection.vendor())) {
+			String table = connection.prefix() + name;
 			try {
-				runOnNoRows(context.jdbc(), table);
+				runOnNoRows(connection.jdbc(), table);
 			}
 			catch (DataAccessException ex) {
-				if (context.vendor().isLockFailure(ex)) {
+				if (connection.isLockFailure(ex)) {
 					throw ex;
 				}
 				throw new SchemaException("",
 						"The table %s of the process store cannot be used: %s".formatted(table,
 								ErrorText.rootMessage(ex)),
 						"Grant SELECT, INSERT, UPDATE and DELETE on the tables %s to the database user."
-							.formatted(context.table("*")),
+							.formatted(connection.prefix() + "*"),
 						ex);
 			}
 		}

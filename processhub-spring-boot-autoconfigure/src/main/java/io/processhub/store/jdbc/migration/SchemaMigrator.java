@@ -134,8 +134,7 @@ public final class SchemaMigrator {
 	private void run(SchemaState found, @Nullable String application) {
 		this.jdbc.execute((ConnectionCallback<Boolean>) (proxy) -> {
 			Connection connection = DataSourceUtils.getTargetConnection(proxy);
-			try (MigrationConnection migration = new MigrationConnection(connection, Vendor.of(connection),
-					this.prefix)) {
+			try (MigrationConnection migration = new MigrationConnection(connection, this.prefix)) {
 				migration.open();
 				new MigrationRun(migration, this.clock, this.limits).run(found, application);
 			}

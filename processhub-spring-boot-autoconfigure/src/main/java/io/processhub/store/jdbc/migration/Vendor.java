@@ -6,11 +6,12 @@
 package io.processhub.store.jdbc.migration;
 
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+
+import io.processhub.store.jdbc.Dialect;
 
 /**
  * The databases for which there are scripts.
@@ -20,14 +21,7 @@ enum Vendor {
 	POSTGRESQL, MYSQL, MARIADB, H2;
 
 	static Vendor of(Connection connection) throws SQLException {
-		DatabaseMetaData database = connection.getMetaData();
-		return switch (String.valueOf(database.getDatabaseProductName())) {
-			case "PostgreSQL" -> POSTGRESQL;
-			// The MySQL driver reports MariaDB as MySQL
-			case "MySQL", "MariaDB" -> database.getDatabaseProductVersion().contains("MariaDB") ? MARIADB : MYSQL;
-			case "H2" -> H2;
-			default -> throw new SQLException("There are no scripts for " + database.getDatabaseProductName());
-		};
+		return valueOf(Dialect.of(connection).vendor().toUpperCase(Locale.ROOT));
 	}
 
 	/**
@@ -50,26 +44,6 @@ enum Vendor {
 			.map(String::strip)
 			.filter((statement) -> !statement.isEmpty())
 			.toList();
-	}
-
-	/**
-	 * Return whether a statement has failed because of a lock timeout or a deadlock.
-	 */
-	boolean isLockFailure(Throwable failure) {
-		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-			if (cause instanceof SQLException error && isLockError(error)) {
-				return true;
-			}
-		}
-		return false;
-	}
-
-	private boolean isLockError(SQLException error) {
-		return switch (this) {
-			case POSTGRESQL -> "55P03".equals(error.getSQLState()) || "40P01".equals(error.getSQLState());
-			case MYSQL, MARIADB -> error.getErrorCode() == 1205 || error.getErrorCode() == 1213;
-			case H2 -> "HYT00".equals(error.getSQLState()) || "40001".equals(error.getSQLState());
-		};
 	}
 
 }

@@ -25,8 +25,7 @@ public final class Scripts {
 
 	public static void runUpTo(DataSource database, int version) {
 		new JdbcTemplate(database).execute((Connection connection) -> {
-			try (MigrationConnection scripts = new MigrationConnection(connection, Vendor.of(connection),
-					"PROCESSHUB_")) {
+			try (MigrationConnection scripts = new MigrationConnection(connection, "PROCESSHUB_")) {
 				scripts.open();
 				for (Migration migration : Migration.values()) {
 					if (migration.version() <= version) {
