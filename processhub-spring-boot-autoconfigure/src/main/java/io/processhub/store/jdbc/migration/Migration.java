@@ -23,7 +23,9 @@ import org.springframework.core.io.ClassPathResource;
  * with the versions of the application or be out of order. Flyway may therefore run a
  * script on a later schema, where it must do nothing. A script must also continue after
  * it was interrupted between any two statements, except on PostgreSQL, where it is one
- * transaction. Its last statement raises the version.
+ * transaction. Its last statement raises the version. For MySQL and MariaDB, a script
+ * begins with the header of a Liquibase changelog, without which Liquibase would send it
+ * as one statement.
  */
 enum Migration {
 

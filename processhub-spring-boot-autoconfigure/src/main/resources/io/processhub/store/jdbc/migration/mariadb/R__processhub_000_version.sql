@@ -1,3 +1,6 @@
+-- liquibase formatted sql
+-- changeset processhub:0
+
 -- Creates the table that records which scripts have run.
 CREATE TABLE IF NOT EXISTS PROCESSHUB_SCHEMA (
 	ID SMALLINT NOT NULL,

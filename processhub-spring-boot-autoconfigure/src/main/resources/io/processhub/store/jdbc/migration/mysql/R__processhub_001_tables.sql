@@ -1,3 +1,6 @@
+-- liquibase formatted sql
+-- changeset processhub:1
+
 -- Creates the first tables, or completes those of a release that had no schema version.
 SET @pending = (SELECT VERSION = 0 FROM PROCESSHUB_SCHEMA);
 

@@ -1,3 +1,6 @@
+-- liquibase formatted sql
+-- changeset processhub:2
+
 -- Moves the internal rows out of the process table. Older releases cannot use the tables from here on.
 SET @pending = (SELECT VERSION = 1 FROM PROCESSHUB_SCHEMA);
 
