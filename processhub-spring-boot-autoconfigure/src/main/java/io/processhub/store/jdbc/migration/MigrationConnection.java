@@ -190,9 +190,29 @@ final class MigrationConnection implements AutoCloseable {
 			if (!first) {
 				betweenStatements.run();
 			}
-			this.jdbc.execute(statement);
+			executeStatement(statement);
 			first = false;
 		}
+	}
+
+	/**
+	 * Let H2 commit each statement itself. It runs the DDL of {@code EXECUTE IMMEDIATE}
+	 * in the current transaction, whose rollback would keep a new index, but empty it.
+	 */
+	private void executeStatement(String statement) {
+		if (this.vendor != Vendor.H2) {
+			this.jdbc.execute(statement);
+			return;
+		}
+		run(() -> {
+			this.connection.setAutoCommit(true);
+			try {
+				this.jdbc.execute(statement);
+			}
+			finally {
+				this.connection.setAutoCommit(false);
+			}
+		});
 	}
 
 	/**
