@@ -206,12 +206,8 @@ final class MigrationConnection implements AutoCloseable {
 		}
 		run(() -> {
 			this.connection.setAutoCommit(true);
-			try {
-				this.jdbc.execute(statement);
-			}
-			finally {
-				this.connection.setAutoCommit(false);
-			}
+			this.jdbc.execute(statement);
+			this.connection.setAutoCommit(false);
 		});
 	}
 
