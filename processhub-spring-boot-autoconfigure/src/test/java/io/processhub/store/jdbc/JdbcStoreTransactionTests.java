@@ -954,8 +954,7 @@ class JdbcStoreTransactionTests {
 		}
 
 		private int markers() {
-			return this.setup.isPostgresql() ? 0
-					: this.database.jdbc().queryForList("SELECT ID FROM PROCESSHUB_TRANSACTION").size();
+			return this.database.jdbc().queryForList("SELECT ID FROM PROCESSHUB_TRANSACTION").size();
 		}
 
 		private void assertCommitted() {

@@ -176,7 +176,7 @@ class SchemaMigratorTests {
 			this.jdbc.execute("CREATE USER " + account + (isInnodb() ? " IDENTIFIED BY" : " PASSWORD") + " 'secret'");
 			List<String> tables = Objects.requireNonNull(this.jdbc.execute(TableDump::tables));
 			assertThat(tables).as("the tables that are checked, and the schema table")
-				.hasSize(PrivilegeCheck.tables(this.jdbc.execute(Vendor::of)).size() + 1);
+				.hasSize(PrivilegeCheck.tables(Vendor.H2).size() + 1);
 			tables.forEach((table) -> this.jdbc
 				.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON " + table + " TO " + account));
 			String url = ((DriverManagerDataSource) this.database).getUrl()
