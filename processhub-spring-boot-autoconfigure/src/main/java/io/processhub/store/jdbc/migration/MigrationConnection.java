@@ -146,7 +146,7 @@ final class MigrationConnection implements AutoCloseable {
 
 	/**
 	 * Wait until no other session of MySQL or MariaDB migrates the tables. Their DDL
-	 * releases the row of the {@link MigrationLock}, and goes on after its client has
+	 * releases the row of the {@link MigrationLock}, and continues after its client has
 	 * died, but a named lock lasts until the session has ended.
 	 */
 	void awaitOtherSessions() {
