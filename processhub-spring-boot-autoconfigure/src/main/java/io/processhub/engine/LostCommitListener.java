@@ -36,7 +36,7 @@ final class LostCommitListener implements LostCommits.Listener {
 
 	@Override
 	public boolean isStatic(String id) {
-		return this.hub.settings.processes().stream().anyMatch((spec) -> spec.id().equals(id));
+		return this.hub.nodes.staticProcesses().containsKey(id);
 	}
 
 	@Override

@@ -151,6 +151,17 @@ class LostCommitsTests {
 	}
 
 	@Test
+	void processThatHasEndedWithItsRowContinuesIfTheRowIsRestored() {
+		String id = startWithOne();
+		loseCommits(() -> {
+			this.cluster.store.clear(HUB);
+			assertThatException().isThrownBy(() -> call(id, "get")).withCauseInstanceOf(ProcessNotFoundException.class);
+		});
+		this.cluster.advance(Duration.ofSeconds(30));
+		assertThat(call(id, "get")).isEqualTo(1L);
+	}
+
+	@Test
 	void onDemandProcessWhoseStartIsLostBeginsAnew() {
 		this.cluster.onDemand = new OnDemand("p*", Duration.ofHours(1));
 		join();

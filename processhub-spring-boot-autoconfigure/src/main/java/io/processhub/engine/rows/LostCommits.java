@@ -23,6 +23,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.logging.EscapingLog;
 import io.processhub.observation.HubMonitor;
 import io.processhub.registry.Registry;
+import io.processhub.state.Snapshot;
 import io.processhub.store.EntryVersion;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.StateSave;
@@ -119,10 +120,7 @@ public final class LostCommits implements WarningSource {
 	 */
 	public boolean stopIfBehind(String id, long epoch, long base, @Nullable EntryVersion row) {
 		if (this.saves.loss(id, epoch) == null) {
-			// A passivation or a failed start may delete the row
-			boolean behind = (row != null) ? row.isBefore(epoch, base)
-					: recordOf(id) != null && !this.busy.contains(id) && this.supervisor.initialEpoch(id) == epoch;
-			if (!behind) {
+			if ((row != null) ? !row.isBefore(epoch, base) : !needsRow(id, epoch)) {
 				return false;
 			}
 			boolean gone = row == null || row.status() == EntryVersion.Status.REMOVED;
@@ -145,6 +143,16 @@ public final class LostCommits implements WarningSource {
 	public boolean stopIfBehind(ProcessStore store, String id, long epoch) {
 		long base = base(id, epoch);
 		return stopIfBehind(id, epoch, base, store.versions(this.context.hubId(), List.of(id)).get(id));
+	}
+
+	/**
+	 * Return whether only a loss explains a missing row. A failed start deletes its row,
+	 * and so does the passivation of a process without state, possibly on another node.
+	 */
+	private boolean needsRow(String id, long epoch) {
+		ProcessRecord record = recordOf(id);
+		return record != null && !this.busy.contains(id) && this.supervisor.initialEpoch(id) == epoch
+				&& !PassivationRule.hasNothingToRemember(this.context, record.spec(), Snapshot.EMPTY);
 	}
 
 	private @Nullable ProcessRecord recordOf(String id) {
@@ -179,11 +187,12 @@ public final class LostCommits implements WarningSource {
 		this.reportedAt = this.context.now();
 		this.affected += ids.size();
 		ids.stream().limit(IDS_PER_WARNING - this.examples.size()).forEach(this.examples::add);
-		this.warning.raise(("The process store of hub '%s' has gone back in time: %d processes of this node, such as "
-				+ "%s, have lost changes that the database had committed, and continue from what the database has. "
-				+ "This happens when an asynchronous standby is promoted or a backup is restored. The log lists all "
-				+ "of these processes. To prevent such a loss in a failover, use synchronous replication")
-			.formatted(this.context.hubId(), this.affected, this.examples));
+		this.warning
+			.raise(("The process store of hub '%s' has gone back in time: the database has lost committed changes of "
+					+ "%d processes of this node, such as %s. They continue from what the database has. "
+					+ "This happens when an asynchronous standby is promoted or a backup is restored. The log lists all "
+					+ "of these processes. To prevent such a loss in a failover, use synchronous replication")
+				.formatted(this.context.hubId(), this.affected, this.examples));
 		for (int from = 0; from < ids.size(); from += IDS_PER_LOG_LINE) {
 			logger.error("The database has lost committed changes of these processes of hub '%s': %s"
 				.formatted(this.context.hubId(), ids.subList(from, Math.min(from + IDS_PER_LOG_LINE, ids.size()))));
@@ -210,7 +219,7 @@ public final class LostCommits implements WarningSource {
 	public interface Listener {
 
 		/**
-		 * Return whether the configuration of this node declares a process.
+		 * Return whether the configuration of any node declares a process.
 		 */
 		boolean isStatic(String id);
 

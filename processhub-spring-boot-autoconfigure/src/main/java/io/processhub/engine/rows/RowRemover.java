@@ -57,7 +57,7 @@ final class RowRemover implements RowForwarder.Write {
 	private final Set<RemoveRequest> retries = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * The most recent removals that have left a tombstone in the store, oldest first.
+	 * The processes whose rows have most recently been found gone, oldest first.
 	 */
 	private final SequencedSet<Incarnation> acknowledged = new LinkedHashSet<>();
 
@@ -174,7 +174,11 @@ final class RowRemover implements RowForwarder.Write {
 		}, Long.MAX_VALUE, this::removalsEnded);
 	}
 
-	private synchronized void remember(List<RemoveRequest> removed) {
+	/**
+	 * Remember processes whose rows are known to be gone, in case those rows
+	 * {@linkplain ReturnedRows return}.
+	 */
+	synchronized void remember(List<RemoveRequest> removed) {
 		removed.forEach((request) -> this.acknowledged.add(new Incarnation(request.id(), request.incarnation())));
 		while (this.acknowledged.size() > MAX_REMEMBERED) {
 			this.acknowledged.removeFirst();

@@ -36,6 +36,7 @@ import io.processhub.state.Snapshot;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.state.UnreadableStateException;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.RemoveRequest;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoreRefusedException;
 import io.processhub.store.StoredState;
@@ -236,8 +237,12 @@ final class StoreTaker {
 		if (result.created()) {
 			this.store.saves().forget(request.id(), request.epoch());
 		}
-		if (!result.removed() && result.epoch() == request.epoch()
-				&& this.store.saves().loss(request.id(), request.epoch()) != null) {
+		boolean lost = this.store.saves().loss(request.id(), request.epoch()) != null;
+		if (lost && result.removed()) {
+			// A restore that is not atomic leaves the table empty for a moment
+			this.store.remover().remember(List.of(new RemoveRequest(request.id(), request.incarnation(), 0, 0)));
+		}
+		else if (lost && result.epoch() == request.epoch()) {
 			return new TakeOutcome(activation, request.incarnation(), needsNewEpoch(activation), null, null);
 		}
 		StoredState state = result.state();
