@@ -195,6 +195,11 @@ public @interface HubProcess {
 	 * timer, a tag or metadata, or is a static or background process. A stated duration
 	 * applies to all processes whose id matches, and passivation cancels their timers. A
 	 * process that has a result and no timer is passivated after ten seconds at most.
+	 * <p>
+	 * A stored process that a reminder or a durable message has activated is passivated
+	 * after ten seconds too, or after a minute if it has an open request. That does not
+	 * apply once it has had another kind of message, a timer or a subscriber, or while a
+	 * reminder is due within a minute.
 	 * @return the duration
 	 */
 	String idle() default "";
