@@ -17,17 +17,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.beans.factory.Aware;
 import org.springframework.beans.factory.ObjectFactory;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -40,6 +45,12 @@ final class InjectedBeans {
 
 	private static final Set<String> ANNOTATIONS = Set.of("org.springframework.beans.factory.annotation.Autowired",
 			"jakarta.inject.Inject", "jakarta.annotation.Resource");
+
+	/**
+	 * The annotations that inject something other than a bean.
+	 */
+	private static final Set<String> VALUE_ANNOTATIONS = Set.of(Value.class.getName(),
+			"jakarta.persistence.PersistenceContext", "jakarta.persistence.PersistenceUnit");
 
 	private static final Log logger = LogFactory.getLog(InjectedBeans.class);
 
@@ -86,9 +97,7 @@ final class InjectedBeans {
 	}
 
 	private void addPoints(List<DependencyDescriptor> points, String beanName) {
-		Method factoryMethod = (this.beanFactory
-			.getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition)
-					? definition.getResolvedFactoryMethod() : null;
+		Method factoryMethod = factoryMethod(beanName);
 		if (factoryMethod != null) {
 			addParameters(points, factoryMethod);
 		}
@@ -108,6 +117,35 @@ final class InjectedBeans {
 			ReflectionUtils.doWithMethods(userClass, (method) -> addParameters(points, method),
 					InjectedBeans::isInjected);
 		}
+	}
+
+	/**
+	 * Return the constructors and methods through which Spring may pass beans or other
+	 * values to a bean. The constructors are included even if a factory method calls
+	 * them.
+	 */
+	List<Executable> injectors(String beanName, Class<?> userClass) {
+		List<Executable> injectors = new ArrayList<>(List.of(userClass.getDeclaredConstructors()));
+		Optional.ofNullable(factoryMethod(beanName)).ifPresent(injectors::add);
+		ReflectionUtils.doWithMethods(userClass, injectors::add, InjectedBeans::isProvided);
+		ClassUtils.getAllInterfacesForClassAsSet(userClass)
+			.stream()
+			.filter(Aware.class::isAssignableFrom)
+			.forEach((aware) -> injectors.addAll(List.of(aware.getMethods())));
+		return injectors;
+	}
+
+	private @Nullable Method factoryMethod(String beanName) {
+		return (this.beanFactory.getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition)
+				? definition.getResolvedFactoryMethod() : null;
+	}
+
+	/**
+	 * Return whether Spring provides a bean or another value to a field or method.
+	 */
+	static boolean isProvided(AnnotatedElement element) {
+		return Stream.concat(ANNOTATIONS.stream(), VALUE_ANNOTATIONS.stream())
+			.anyMatch(MergedAnnotations.from(element)::isPresent);
 	}
 
 	static boolean isInjected(AnnotatedElement element) {

@@ -5,29 +5,18 @@
 
 package io.processhub.context;
 
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Parameter;
 import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 import org.springframework.beans.BeanUtils;
-import org.springframework.beans.factory.Aware;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.stereotype.Component;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 import io.processhub.annotation.ProcessState;
@@ -40,13 +29,11 @@ import io.processhub.process.ProcessTimer;
  */
 final class InstanceFields {
 
-	private static final List<String> INJECTING = List.of(Autowired.class.getName(), Value.class.getName(),
-			"jakarta.annotation.Resource", "jakarta.inject.Inject", "jakarta.persistence.PersistenceContext",
-			"jakarta.persistence.PersistenceUnit");
-
 	private final ConfigurableListableBeanFactory beanFactory;
 
 	private final HandlerMethods bean;
+
+	private final List<Executable> injectors;
 
 	private final List<Field> own = new ArrayList<>();
 
@@ -55,11 +42,16 @@ final class InstanceFields {
 	InstanceFields(ConfigurableListableBeanFactory beanFactory, HandlerMethods bean) {
 		this.beanFactory = beanFactory;
 		this.bean = bean;
-		List<Parameter> parameters = injectedParameters();
-		ReflectionUtils.doWithFields(bean.userClass(), (field) -> {
-			boolean isInjected = isInjected(field) || parameters.stream().anyMatch((each) -> receives(field, each));
+		this.injectors = new InjectedBeans(beanFactory).injectors(bean.beanName(), bean.userClass());
+		List<Field> fields = new ArrayList<>();
+		ReflectionUtils.doWithFields(bean.userClass(), fields::add, InstanceFields::isCandidate);
+		ParameterFields parameters = new ParameterFields(fields, this.injectors);
+		for (Field field : fields) {
+			// A bean that no parameter provides may have been looked up
+			boolean isInjected = InjectedBeans.isProvided(field) || parameters.isAssigned(field)
+					|| (isComponent(field) && !parameters.fitsAnyParameter(field));
 			(isInjected ? this.injected : this.own).add(field);
-		}, InstanceFields::isCandidate);
+		}
 	}
 
 	private static boolean isCandidate(Field field) {
@@ -72,45 +64,14 @@ final class InstanceFields {
 	 * Return whether the declaration of a field shows that Spring provides its value.
 	 */
 	static boolean isInjected(Field field) {
-		return hasInjectingAnnotation(field) || AnnotatedElementUtils.hasAnnotation(field.getType(), Component.class);
+		return InjectedBeans.isProvided(field) || isComponent(field);
 	}
 
-	private static boolean hasInjectingAnnotation(AnnotatedElement element) {
-		return INJECTING.stream().anyMatch(MergedAnnotations.from(element)::isPresent);
+	private static boolean isComponent(Field field) {
+		return AnnotatedElementUtils.hasAnnotation(field.getType(), Component.class);
 	}
 
-	private List<Parameter> injectedParameters() {
-		Class<?> userClass = this.bean.userClass();
-		List<Executable> executables = new ArrayList<>(List.of(userClass.getDeclaredConstructors()));
-		if (this.beanFactory.getMergedBeanDefinition(this.bean.beanName()) instanceof RootBeanDefinition definition
-				&& definition.getResolvedFactoryMethod() instanceof Method factoryMethod) {
-			executables.add(factoryMethod);
-		}
-		ReflectionUtils.doWithMethods(userClass, executables::add, InstanceFields::hasInjectingAnnotation);
-		ClassUtils.getAllInterfacesForClassAsSet(userClass)
-			.stream()
-			.filter(Aware.class::isAssignableFrom)
-			.forEach((aware) -> executables.addAll(List.of(aware.getMethods())));
-		return executables.stream().flatMap((executable) -> Stream.of(executable.getParameters())).toList();
-	}
-
-	/**
-	 * Return whether a field receives the value of an injected parameter. The type is
-	 * sufficient evidence for a service. For data, such as a number or a list, the name
-	 * must match too, because a class often has several fields of such a type.
-	 */
-	private static boolean receives(Field field, Parameter parameter) {
-		Class<?> type = field.getType();
-		if (!ClassUtils.isAssignable(type, parameter.getType())) {
-			return false;
-		}
-		boolean data = isValue(type) || type.isArray() || type == Object.class
-				|| Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
-		return !data || field.getName().equals(parameter.getName())
-				|| parameter.getDeclaringExecutable().getName().equalsIgnoreCase("set" + field.getName());
-	}
-
-	private static boolean isValue(Class<?> type) {
+	static boolean isValue(Class<?> type) {
 		return BeanUtils.isSimpleValueType(type) || TemporalAmount.class.isAssignableFrom(type);
 	}
 
@@ -120,9 +81,9 @@ final class InstanceFields {
 	 */
 	boolean mayInjectContext() {
 		List<Class<?>> types = new ArrayList<>();
-		injectedParameters().forEach((parameter) -> types.add(parameter.getType()));
+		this.injectors.forEach((injector) -> types.addAll(List.of(injector.getParameterTypes())));
 		ReflectionUtils.doWithFields(this.bean.userClass(), (field) -> types.add(field.getType()),
-				InstanceFields::hasInjectingAnnotation);
+				InjectedBeans::isProvided);
 		return !types.stream().allMatch((type) -> isValue(type) || hasOnlySingletons(type));
 	}
 
