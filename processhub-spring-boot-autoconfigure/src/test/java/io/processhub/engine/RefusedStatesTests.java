@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.processhub.NonTransientProcessException;
 import io.processhub.ProcessSpec;
-import io.processhub.ProcessUnavailableException;
 import io.processhub.annotation.Durability;
 import io.processhub.process.When;
 import io.processhub.store.EntryRefusedException;
@@ -50,7 +50,7 @@ class RefusedStatesTests {
 		CompletableFuture<Object> refused = this.member.hub.call("room-1", "add");
 		this.cluster.advance(Duration.ofMillis(100));
 		assertThatThrownBy(refused::join).cause()
-			.isInstanceOf(ProcessUnavailableException.class)
+			.isInstanceOf(NonTransientProcessException.class)
 			.hasMessageContaining("too long: room-1")
 			.hasRootCauseInstanceOf(EntryRefusedException.class);
 		assertThat(count("room-1")).isOne();

@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.NodeOverloadedException;
@@ -33,6 +32,7 @@ import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
 import io.processhub.store.NewMessage;
@@ -50,7 +50,7 @@ import io.processhub.wire.WireWriter;
  */
 public final class MessageNotifier {
 
-	private static final Log logger = LogFactory.getLog(MessageNotifier.class);
+	private static final Log logger = EscapingLog.of(MessageNotifier.class);
 
 	/**
 	 * Stands for the id of a message that has just been sent and is not the outcome of a

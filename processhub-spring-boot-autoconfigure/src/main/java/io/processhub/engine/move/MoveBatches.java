@@ -22,7 +22,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
@@ -39,6 +38,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.writer.MixedClusterCopies;
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 import io.processhub.observation.HubObservation;
 import io.processhub.observation.ObservationOutcome;
 import io.processhub.registry.Registry;
@@ -60,7 +60,7 @@ import io.processhub.supervisor.ProcessSupervisor;
  */
 public final class MoveBatches {
 
-	private static final Log logger = LogFactory.getLog(MoveBatches.class);
+	private static final Log logger = EscapingLog.of(MoveBatches.class);
 
 	private static final int MAX_LOGGED_REASONS = 3;
 

@@ -21,7 +21,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.HubNode;
@@ -36,6 +35,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.EscapingLog;
 import io.processhub.observation.HubActivity;
 import io.processhub.strategy.HubView;
 import io.processhub.strategy.MigrationStrategy;
@@ -47,7 +47,7 @@ import io.processhub.strategy.migration.ColdSwap;
  */
 public final class Mover {
 
-	private static final Log logger = LogFactory.getLog(Mover.class);
+	private static final Log logger = EscapingLog.of(Mover.class);
 
 	private final HubContext context;
 

@@ -22,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.HubNode;
 import io.processhub.StopReason;
@@ -40,6 +39,7 @@ import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
 import io.processhub.engine.writer.MixedClusterCopies;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.supervisor.CapturedState;
@@ -54,7 +54,7 @@ import io.processhub.supervisor.ProcessSupervisor;
  */
 public final class ShutdownStateSaver {
 
-	private static final Log logger = LogFactory.getLog(ShutdownStateSaver.class);
+	private static final Log logger = EscapingLog.of(ShutdownStateSaver.class);
 
 	private static final int BATCH = 512;
 

@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.engine.events.HookEvents;
 import io.processhub.engine.lifecycle.Replicator;
@@ -25,6 +24,7 @@ import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.support.TimeLimit;
 import io.processhub.engine.view.Cluster;
+import io.processhub.logging.EscapingLog;
 
 /**
  * Reconciles the processes on this node with the directory and the strategies, in
@@ -34,7 +34,7 @@ import io.processhub.engine.view.Cluster;
  */
 public final class Reconciler {
 
-	private static final Log logger = LogFactory.getLog(Reconciler.class);
+	private static final Log logger = EscapingLog.of(Reconciler.class);
 
 	private static final Duration SHORT_DELAY = Duration.ofMillis(500);
 

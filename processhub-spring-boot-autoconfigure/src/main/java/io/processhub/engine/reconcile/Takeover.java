@@ -23,7 +23,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import io.processhub.ProcessState;
 import io.processhub.directory.ProcessRecord;
@@ -43,6 +42,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
+import io.processhub.logging.EscapingLog;
 import io.processhub.observation.HubActivity;
 import io.processhub.observation.HubMonitor;
 import io.processhub.observation.HubObservation;
@@ -59,7 +59,7 @@ import io.processhub.time.Backoff;
  */
 public final class Takeover {
 
-	private static final Log logger = LogFactory.getLog(Takeover.class);
+	private static final Log logger = EscapingLog.of(Takeover.class);
 
 	/**
 	 * A record that is still orphaned after this time is probably one that no node can

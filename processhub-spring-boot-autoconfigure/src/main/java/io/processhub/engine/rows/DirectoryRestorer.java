@@ -18,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.ProcessState;
@@ -29,6 +28,7 @@ import io.processhub.directory.SlotReply;
 import io.processhub.directory.Slots;
 import io.processhub.engine.records.DirectoryClient;
 import io.processhub.engine.support.HubContext;
+import io.processhub.logging.EscapingLog;
 import io.processhub.registry.Registry;
 import io.processhub.registry.RegistryChange;
 import io.processhub.store.StoredProcess;
@@ -41,7 +41,7 @@ import io.processhub.supervisor.definition.ProcessType;
  */
 public final class DirectoryRestorer {
 
-	private static final Log logger = LogFactory.getLog(DirectoryRestorer.class);
+	private static final Log logger = EscapingLog.of(DirectoryRestorer.class);
 
 	/**
 	 * The minimum time between two searches of the store for the same empty slot.

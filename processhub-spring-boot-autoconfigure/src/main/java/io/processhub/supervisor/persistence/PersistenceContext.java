@@ -15,6 +15,7 @@ import io.processhub.cluster.PayloadCodec;
 import io.processhub.logging.EscapingLog;
 import io.processhub.memory.MemoryBudget;
 import io.processhub.propagation.Propagation;
+import io.processhub.state.StoreFailures;
 import io.processhub.time.HubScheduler;
 
 /**
@@ -52,6 +53,13 @@ public record PersistenceContext(String hub, PayloadCodec codec, HubScheduler sc
 	 */
 	public ProcessUnavailableException unavailable(String id, String reason, @Nullable Throwable cause) {
 		return new ProcessUnavailableException(this.hub, id, describe(id, reason), cause);
+	}
+
+	/**
+	 * Create the exception for a call whose own changes could not be saved.
+	 */
+	ProcessUnavailableException saveFailed(String id, String reason, Throwable cause) {
+		return StoreFailures.toException(this.hub, id, describe(id, reason), cause);
 	}
 
 }

@@ -646,10 +646,16 @@ final class WriteThroughPersistence extends DurablePersistence {
 		for (MessageOutput output : lost) {
 			// Only the first lost message can have taken the checkpoint, which includes
 			// all earlier messages. The duplicate of a persisted call stays recorded
-			String reason = ((checkpointed && output == lost.get(0)) || findReply(output.callId(), true) != null)
+			boolean maybeSaved = (checkpointed && output == lost.get(0)) || findReply(output.callId(), true) != null;
+			String reason = maybeSaved
 					? "it crashed before the reply was sent, but changes made by the call may have been saved: "
 					: "it crashed before its state was saved, so the changes made by the message are lost: ";
-			output.fail(unavailable(reason + ErrorText.of(crash), crash));
+			String text = reason + ErrorText.of(crash);
+			// Of several messages, any one may have made the state unwritable, so that a
+			// retry of the others can succeed
+			boolean atFault = lost.size() == 1 && !maybeSaved && !instance.hasCrashedOverMessage();
+			output.fail(atFault ? this.cell.persistenceContext().saveFailed(this.cell.id(), text, crash)
+					: unavailable(text, crash));
 		}
 	}
 

@@ -44,6 +44,7 @@ import io.processhub.HubPartitionedException;
 import io.processhub.IdempotencyKeyMismatchException;
 import io.processhub.MailboxFullException;
 import io.processhub.NodeOverloadedException;
+import io.processhub.NonTransientProcessException;
 import io.processhub.ProcessCallException;
 import io.processhub.ProcessHubOperations;
 import io.processhub.ProcessNotFoundException;
@@ -69,8 +70,8 @@ abstract class WebContract {
 
 	@ParameterizedTest
 	@CsvSource({ "/calls/nobody, 404", "/answers/nobody, 404", "/failures/partitioned, 503", "/failures/full, 503",
-			"/failures/overloaded, 503", "/failures/unavailable, 503", "/failures/late, 504", "/failures/key, 422",
-			"/failures/nested, 503" })
+			"/failures/overloaded, 503", "/failures/unavailable, 503", "/failures/permanent, 500",
+			"/failures/late, 504", "/failures/key, 422", "/failures/nested, 503" })
 	void failureOfAHubIsAProblemWithItsStatus(String path, int status) {
 		HttpResponse<String> response = exchange("GET", path, "*/*");
 		assertThat(response.statusCode()).isEqualTo(status);
@@ -208,6 +209,7 @@ abstract class WebContract {
 				case "overloaded" -> new NodeOverloadedException("default", "a", "No memory on node-1");
 				case "full" -> new MailboxFullException("default", "a", "Full on node-1");
 				case "unavailable" -> new ProcessUnavailableException("default", "a", "Gone from node-1");
+				case "permanent" -> new NonTransientProcessException("default", "a", "Too large on node-1", null);
 				case "late" -> new CallTimeoutException("default", "a", "No answer from node-1");
 				case "key" -> new IdempotencyKeyMismatchException("default", "a", "Used on node-1");
 				case "wrapped" -> new OrderException(new ProcessUnavailableException("default", "a", "Gone"));

@@ -66,7 +66,8 @@ class CrashAndStopTests {
 		assertThat(this.cell.persistence.isDiscardingChanges()).isTrue();
 		this.cell.restart();
 		assertThat(outputs)
-			.allSatisfy((output) -> assertThat(output.failure).hasRootCauseMessage("Refused by the store"));
+			.allSatisfy((output) -> assertThat(output.failure).isExactlyInstanceOf(ProcessUnavailableException.class)
+				.hasRootCauseMessage("Refused by the store"));
 		assertThat(this.cell.instance.value).isEqualTo("initial");
 		assertThat(this.cell.persistence.findReply(1, true)).isNull();
 	}
