@@ -63,6 +63,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * <li>D11: A committed request has exactly the outcomes that its recipient and its
  * timeout have caused. They reach only the process that has made it</li>
  * <li>D12: A task queue keeps to its concurrency and its rate</li>
+ * <li>D13: Nodes follow a store that has lost commits ({@link RestoreRun})</li>
  * <li>D13: A call with an idempotency key is applied once, and has one reply</li>
  * <li>D14: A journal agrees with the state of its process</li>
  * </ul>
