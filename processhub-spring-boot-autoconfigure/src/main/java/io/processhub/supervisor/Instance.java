@@ -397,7 +397,7 @@ final class Instance implements ProcessContext, InstanceHandle {
 
 	@Override
 	public WorkStatus workStatus() {
-		if (!this.cell.type().isStored() || this.cell.type().idle(id()) == null) {
+		if (this.cell.type().idle(id()) == null) {
 			return WorkStatus.UNKNOWN;
 		}
 		if (hasWork()) {

@@ -80,8 +80,7 @@ final class InstanceDeactivation {
 	 * store. A suspension begins only after the last change has been saved.
 	 */
 	private boolean isSaved(Instance current) {
-		return this.cell.type().isStored() && !current.isRunnable() && this.cell.stateWriter().isAvailable()
-				&& this.cell.stateWriter().isTransactionSufficient();
+		return !current.isRunnable() && !this.persistence.needsHandover();
 	}
 
 	/**

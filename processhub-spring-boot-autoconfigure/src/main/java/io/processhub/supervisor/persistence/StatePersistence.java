@@ -263,6 +263,14 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	}
 
 	/**
+	 * Return whether the next instance may need the state of this one, because not every
+	 * node loads that state from the store.
+	 */
+	public boolean needsHandover() {
+		return true;
+	}
+
+	/**
 	 * Return the snapshot to hand over when a process moves while it is waiting to be
 	 * restarted, and so has no instance.
 	 * @param pending the snapshot that its next instance was to start with

@@ -417,10 +417,12 @@ final class WriteThroughPersistence extends DurablePersistence {
 	@Override
 	public Snapshot snapshot(@Nullable EncodedState state) {
 		synchronized (this.cell) {
-			InstanceHandle instance = this.cell.instance();
-			return Snapshot.of(state, this.gate.calls(), this.cell.reminders())
-				.withWork((instance != null) ? instance.workStatus() : WorkStatus.UNKNOWN);
+			return Snapshot.of(state, this.gate.calls(), this.cell.reminders()).withWork(workOf(this.cell.instance()));
 		}
+	}
+
+	private WorkStatus workOf(@Nullable InstanceHandle instance) {
+		return (this.stored && instance != null) ? instance.workStatus() : WorkStatus.UNKNOWN;
 	}
 
 	private Snapshot snapshotToWrite(@Nullable EncodedState state) {
@@ -575,7 +577,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 
 	@Override
 	public boolean onWorkAdded(InstanceHandle instance) {
-		if (this.workRecorded || instance.workStatus() != WorkStatus.PRESENT) {
+		if (this.workRecorded || workOf(instance) != WorkStatus.PRESENT) {
 			return false;
 		}
 		this.workRecorded = true;
@@ -681,6 +683,11 @@ final class WriteThroughPersistence extends DurablePersistence {
 	@Override
 	public Snapshot stateAfterCrash() {
 		return this.gate.restart();
+	}
+
+	@Override
+	public boolean needsHandover() {
+		return !this.stored || !isAvailable() || !this.cell.stateWriter().isTransactionSufficient();
 	}
 
 	@Override
