@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -37,6 +36,7 @@ import io.processhub.annotation.OnMessage;
 import io.processhub.process.HandoverAware;
 import io.processhub.process.HubRunnable;
 import io.processhub.process.ProcessContext;
+import io.processhub.process.ProcessLifecycle;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 
@@ -82,6 +82,20 @@ class HubProcessScannerTests {
 		assertThat(type.tag()).isNull();
 		assertThat(type.onError()).isEqualTo(ErrorPolicy.REPLY);
 		assertThat(found.processes()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { WithStarted.class, WithContext.class, WithPrototype.class })
+	void typeThatCanReachItsContextMayActOnStart(Class<?> type) {
+		assertThat(scan("orders", type, Assistant.class).types().values()).singleElement()
+			.matches((found) -> found.factory().mayActOnStart());
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Plain.class, WithSingleton.class })
+	void typeWithOnlySingletonDependenciesCannotActOnStart(Class<?> type) {
+		assertThat(scan("orders", type, Service.class).types().values()).singleElement()
+			.matches((found) -> !found.factory().mayActOnStart());
 	}
 
 	@Test
@@ -245,6 +259,44 @@ class HubProcessScannerTests {
 	@HubProcess(value = "detailed", hub = "payments", id = "static-1", restart = RestartPolicy.TRANSIENT,
 			shutdownTimeout = "PT7S", tag = "tagged", onError = ErrorPolicy.RESTART)
 	static class Detailed {
+
+	}
+
+	@HubProcess
+	static class WithStarted implements ProcessLifecycle {
+
+	}
+
+	@HubProcess
+	static class WithContext {
+
+		WithContext(ProcessContext context) {
+		}
+
+	}
+
+	@HubProcess
+	static class WithPrototype {
+
+		WithPrototype(Assistant assistant) {
+		}
+
+	}
+
+	@HubProcess
+	static class WithSingleton {
+
+		WithSingleton(Service service) {
+		}
+
+	}
+
+	@Scope("prototype")
+	static class Assistant {
+
+	}
+
+	static class Service {
 
 	}
 
