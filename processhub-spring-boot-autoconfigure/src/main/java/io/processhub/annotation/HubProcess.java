@@ -196,6 +196,9 @@ public @interface HubProcess {
 	 * applies to all processes whose id matches, and passivation cancels their timers. A
 	 * process that has a result and no timer is passivated after ten seconds at most.
 	 * <p>
+	 * A stored process without a timer or a subscriber is also passivated when its node
+	 * is drained, shuts down or dies, unless the default spares it.
+	 * <p>
 	 * A stored process that a reminder or a durable message has activated is passivated
 	 * after ten seconds too, or after a minute if it has an open request. That does not
 	 * apply once it has had another kind of message, a timer or a subscriber, or while a

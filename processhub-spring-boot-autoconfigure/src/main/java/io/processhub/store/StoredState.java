@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the {@code stateVersion} of the process class that wrote the state
  * @param state the state as JSON, or {@code null} if there is none
- * @param calls opaque bytes with the reminders and with the handled calls that the state
- * reflects, which are used for deduplication; {@code null} if there are neither
+ * @param calls opaque bytes with the reminders, the handled calls that the state
+ * reflects, and whether the process has work; {@code null} if there is nothing to record
  * @since 0.1.0
  */
 public record StoredState(int version, byte @Nullable [] state, byte @Nullable [] calls) {
