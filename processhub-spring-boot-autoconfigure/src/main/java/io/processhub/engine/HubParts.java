@@ -509,7 +509,7 @@ final class HubParts {
 				this.trigger, this.unreadable, orders, removal);
 		Activator activator = new Activator(this.context, this.registry, this.directory, this.synchronizer, this.nodes,
 				this.busy, this.supervisor, this.replicas, this.events, this.trigger, redirector, this.reports,
-				this.stored, this.replicated);
+				this.stored, this.replicated, this.admission);
 		this.successors = new SuccessorActivator(this.context, this.synchronizer, this.nodes, this.trigger, orders,
 				activator);
 		ProcessReturner returner = new ProcessReturner(this.synchronizer);

@@ -319,7 +319,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	synchronized void chargeBudget() {
 		if (this.size == 0 && phase() != Phase.GONE) {
 			byte[] state = (this.nextStart != null) ? this.nextStart.state() : null;
-			this.size = ProcessSize.of(type(), spec(), (state != null) ? state.length : 0);
+			this.size = ProcessSize.of(type().states(), spec(), (state != null) ? state.length : 0);
 			this.load.share.add(this.id, this.size, this.context.scheduler.nanoTime());
 		}
 	}
@@ -333,7 +333,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 		if (this.measuredStateSize >= 0 && !ProcessSize.hasChanged(this.measuredStateSize, serialized)) {
 			return;
 		}
-		int measured = ProcessSize.of(type(), spec(), serialized, state);
+		int measured = ProcessSize.of(type().states(), spec(), serialized, state);
 		synchronized (this) {
 			if (this.size != 0) {
 				this.load.share.resize(this.id, this.size, measured);

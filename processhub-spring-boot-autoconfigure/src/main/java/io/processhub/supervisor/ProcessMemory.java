@@ -14,8 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.processhub.memory.EvictionCandidate;
 import io.processhub.memory.ProcessBudget;
 import io.processhub.memory.ProcessShare;
+import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
 import io.processhub.supervisor.persistence.ProcessSize;
+import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
  * The use that the processes of one supervisor make of the node's {@link ProcessBudget}.
@@ -40,7 +42,16 @@ public final class ProcessMemory {
 
 	public ProcessShare share(ProcessType type) {
 		return this.shares.computeIfAbsent(type.currentName(),
-				(name) -> this.budget.addShare(ProcessSize.canBeFreed(type), ProcessSize.guess(type)));
+				(name) -> this.budget.addShare(isEvictable(type), ProcessSize.guess(type.states())));
+	}
+
+	/**
+	 * Return whether the processes of a type are passivated, and then load their state
+	 * from the store.
+	 */
+	private static boolean isEvictable(ProcessType type) {
+		OnDemand onDemand = type.onDemand();
+		return onDemand != null && onDemand.idle() != null && !StatePersistence.acceptsHandover(type.states());
 	}
 
 	/**

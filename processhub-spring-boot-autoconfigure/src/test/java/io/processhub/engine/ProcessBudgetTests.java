@@ -28,6 +28,7 @@ import io.processhub.RestartPolicy;
 import io.processhub.StartOptions;
 import io.processhub.StopOptions;
 import io.processhub.annotation.Durability;
+import io.processhub.cluster.hazelcast.bootstrap.HazelcastClusterCodec;
 import io.processhub.diagnostics.ReportJson;
 import io.processhub.memory.HeapGauge;
 import io.processhub.process.HandoverAware;
@@ -58,6 +59,7 @@ class ProcessBudgetTests {
 	@BeforeEach
 	void limitTheMemory() {
 		this.cluster.processMemoryLimit = LIMIT;
+		this.cluster.codec = HazelcastClusterCodec.create("test", List.of("io.processhub."), null);
 		this.cluster.durability = Durability.STORE;
 		this.cluster.form = new JsonStateSerializer(new JacksonStoreCodec(), String.class, Object.class);
 		this.cluster.types = (name) -> List.of("doc", "pinned");
@@ -197,7 +199,7 @@ class ProcessBudgetTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = "STORE")
+	@EnumSource(names = { "STORE", "CLUSTER", "PERIODIC" })
 	void failoverLoadsOnlyWhatFitsAndTheRestWhenThereIsRoom(Durability durability) {
 		this.cluster.durability = durability;
 		// Keep the number of processes that fit, although their state has more copies

@@ -78,7 +78,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 
 	private final HubEngine engine;
 
-	final MemoryBudget memory = MemoryBudget.ofHeap();
+	final MemoryBudget memory;
 
 	private final ProcessHubTemplate template;
 
@@ -147,6 +147,7 @@ final class SimulatedMember implements Membership, Messaging, Broadcast, HubSche
 			UnaryOperator<Directory> directories) {
 		this.cluster = cluster;
 		this.world = cluster.world();
+		this.memory = new MemoryBudget(MemoryBudget.ofHeap().limit(), cluster.plan().processBudget());
 		this.random = this.world.random(Concern.SCHEDULING);
 		this.index = index;
 		this.name = name;

@@ -19,6 +19,7 @@ import io.processhub.engine.HubEngineDurability;
 import io.processhub.engine.HubEnginePorts;
 import io.processhub.engine.HubEngineSettings;
 import io.processhub.engine.HubEngineStrategies;
+import io.processhub.memory.ProcessBudget;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.strategy.MigrationStrategy;
@@ -304,6 +305,27 @@ class SimulationPlan {
 		return SupervisorSettings.defaults().maxRestarts();
 	}
 
+	/**
+	 * Create the budget for the active processes of a node.
+	 */
+	ProcessBudget processBudget() {
+		return ProcessBudget.unlimited();
+	}
+
+	/**
+	 * Return the process types that only this plan has.
+	 */
+	List<ProcessType> furtherTypes(SimulatedMember member) {
+		return List.of();
+	}
+
+	/**
+	 * Begin to use the {@link #furtherTypes}.
+	 * @param end when to stop, in virtual milliseconds
+	 */
+	void beginFurtherWork(SimulatedCluster cluster, long end) {
+	}
+
 	HubEngine engine(SimulatedMember member, HubEnginePorts ports) {
 		ProcessType.InstanceFactory factory = new ProcessType.InstanceFactory() {
 
@@ -336,6 +358,7 @@ class SimulationPlan {
 		if (hasWorkflows()) {
 			workflowTypes(member).forEach((each) -> types.put(each.name(), each));
 		}
+		furtherTypes(member).forEach((each) -> types.put(each.name(), each));
 		return new HubEngine(settings(member.name()), strategies(), ports, types);
 	}
 

@@ -88,6 +88,7 @@ final class SimulationRun {
 		if (this.cluster.plan().hasLamps()) {
 			this.cluster.lamps().callUntil(begin + 60_000);
 		}
+		this.cluster.plan().beginFurtherWork(this.cluster, begin + 60_000);
 		int restart = this.cluster.plan().isStored() ? this.course.actions().size() * 2 / 3 : -1;
 		for (Action action : this.course.actions()) {
 			advance(begin + action.millis());

@@ -39,6 +39,7 @@ import io.processhub.engine.rows.StoredProcesses;
 import io.processhub.engine.support.BusyIds;
 import io.processhub.engine.support.CompletionGroups;
 import io.processhub.engine.support.HubContext;
+import io.processhub.engine.support.ProcessAdmission;
 import io.processhub.engine.support.ReconcileTrigger;
 import io.processhub.engine.view.Cluster;
 import io.processhub.engine.view.Nodes;
@@ -93,10 +94,12 @@ public final class Activator {
 
 	private final ReplicatedStates replicated;
 
+	private final ArrivalGate arrivals;
+
 	public Activator(HubContext context, Registry registry, DirectoryClient directory, Synchronizer synchronizer,
 			Nodes nodes, BusyIds busy, ProcessSupervisor supervisor, Replicas replicas, HookEvents events,
 			ReconcileTrigger trigger, ProcessRedirector redirector, DirectoryReports reports, StoredProcesses stored,
-			ReplicatedStates replicated) {
+			ReplicatedStates replicated, ProcessAdmission admission) {
 		this.context = context;
 		this.registry = registry;
 		this.directory = directory;
@@ -111,6 +114,7 @@ public final class Activator {
 		this.reports = reports;
 		this.stored = stored;
 		this.replicated = replicated;
+		this.arrivals = new ArrivalGate(context, registry, busy, admission);
 	}
 
 	/**
@@ -243,8 +247,9 @@ public final class Activator {
 	private CompletionStage<Map<String, Throwable>> start(StateLocation home, List<Activation> activations,
 			StartFunction start, BatchListener<Throwable> listener) {
 		return switch (home) {
-			case DIRECTORY -> start.start(activations, listener);
-			case REGISTER -> this.replicated.acquireAndStart(activations, start, listener);
+			case DIRECTORY -> this.arrivals.start(activations, start, listener);
+			case REGISTER -> this.arrivals.start(activations,
+					(portion, each) -> this.replicated.acquireAndStart(portion, start, each), listener);
 			case STORE -> startStoredInBatches(activations, start, listener);
 		};
 	}

@@ -8,8 +8,7 @@ package io.processhub.supervisor.persistence;
 import io.processhub.annotation.Durability;
 import io.processhub.directory.StoredSpec;
 import io.processhub.memory.ObjectSize;
-import io.processhub.supervisor.definition.OnDemand;
-import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.state.PersistenceSettings;
 
 /**
  * Estimates the heap that an active process takes. The estimate includes the copies in
@@ -46,33 +45,24 @@ public final class ProcessSize {
 	}
 
 	/**
-	 * Return whether passivation can free the memory of a process of the type without
-	 * losing its state.
-	 */
-	public static boolean canBeFreed(ProcessType type) {
-		OnDemand onDemand = type.onDemand();
-		return type.isStored() && onDemand != null && onDemand.idle() != null;
-	}
-
-	/**
 	 * Return the size to assume until processes of the type have been measured. A stored
 	 * process may bring a large state with it.
 	 */
-	public static long guess(ProcessType type) {
-		int serialized = type.isStored() ? 1 << 20 : 64 << 10;
-		return ofState(type, serialized, serialized);
+	public static long guess(PersistenceSettings settings) {
+		int serialized = settings.isStored() ? 1 << 20 : 64 << 10;
+		return ofState(settings, serialized, serialized);
 	}
 
 	/**
 	 * Return the size of a process whose state has not been deserialized yet.
 	 */
-	public static int of(ProcessType type, StoredSpec spec, int serialized) {
-		return total(type, spec, ofState(type, serialized, serialized));
+	public static int of(PersistenceSettings settings, StoredSpec spec, int serialized) {
+		return total(settings, spec, ofState(settings, serialized, serialized));
 	}
 
-	public static int of(ProcessType type, StoredSpec spec, int serialized, Object state) {
+	public static int of(PersistenceSettings settings, StoredSpec spec, int serialized, Object state) {
 		long objects = (serialized > SMALL_STATE) ? ObjectSize.estimate(state, (long) MAX_EXPANSION * serialized) : 0;
-		return total(type, spec, ofState(type, serialized, Math.max(objects, serialized)));
+		return total(settings, spec, ofState(settings, serialized, Math.max(objects, serialized)));
 	}
 
 	/**
@@ -83,15 +73,15 @@ public final class ProcessSize {
 		return Math.abs(after - before) > before / 8 + SMALL_STATE;
 	}
 
-	private static int total(ProcessType type, StoredSpec spec, long state) {
+	private static int total(PersistenceSettings settings, StoredSpec spec, long state) {
 		long specSize = spec.id().length() + ((spec.argument() != null) ? spec.argument().length : 0)
 				+ (spec.metadata().isEmpty() ? 0 : ObjectSize.estimate(spec.metadata(), Integer.MAX_VALUE));
-		long overhead = OVERHEAD + (type.states().isWriteThrough() ? WRITE_THROUGH_OVERHEAD : 0);
+		long overhead = OVERHEAD + (settings.isWriteThrough() ? WRITE_THROUGH_OVERHEAD : 0);
 		return Math.clamp(overhead + SPEC_COPIES * specSize + state, OVERHEAD, Integer.MAX_VALUE);
 	}
 
-	private static long ofState(ProcessType type, long serialized, long objects) {
-		return objects + copies(type.durability()) * serialized;
+	private static long ofState(PersistenceSettings settings, long serialized, long objects) {
+		return objects + copies(settings.durability()) * serialized;
 	}
 
 	/**
