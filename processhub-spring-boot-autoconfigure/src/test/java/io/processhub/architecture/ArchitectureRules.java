@@ -165,6 +165,7 @@ final class ArchitectureRules {
 		named.put("micrometerCoreStaysInMetrics", rules.micrometerCoreStaysInMetrics());
 		named.put("durabilityIsTestedInPersistenceOnly", rules.durabilityIsTestedInPersistenceOnly());
 		named.put("markerBytesStayInSnapshotFormat", rules.markerBytesStayInSnapshotFormat());
+		named.put("logsEscapeUserText", rules.logsEscapeUserText());
 		named.put("noAmbientClock", rules.noAmbientClock());
 		named.put("packagesAreNullMarked", rules.packagesAreNullMarked());
 		named.replaceAll((name, rule) -> rule.allowEmptyShould(true).as(name));
@@ -253,6 +254,16 @@ final class ArchitectureRules {
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("io.netty..");
+	}
+
+	private ArchRule logsEscapeUserText() {
+		// These packages log process ids and keys, and must do so through EscapingLog
+		return noClasses().that()
+			.resideInAnyPackage(qualifyAll(List.of("engine..", "supervisor..", "store..", "state..", "journal..",
+					"client..", "hook..", "dashboard..")))
+			.should()
+			.dependOnClassesThat()
+			.haveFullyQualifiedName("org.apache.commons.logging.LogFactory");
 	}
 
 	private ArchRule coreDoesNotUseBoot() {
