@@ -53,8 +53,8 @@ final class AutoCommitTemplate extends JdbcTemplate {
 		if (this.wait != null) {
 			this.wait.verify();
 		}
-		// The settings of the server may suppress the warning
-		if (getQueryTimeout() > 0 && elapsed >= TimeUnit.SECONDS.toNanos(getQueryTimeout())) {
+		if (getQueryTimeout() > 0 && elapsed >= TimeUnit.SECONDS.toNanos(getQueryTimeout())
+				&& this.waits.suppressesWarning(this.connection)) {
 			throw new SQLTimeoutException("The statement has ended only after its timeout, so its outcome is unknown");
 		}
 		super.handleWarnings(statement);

@@ -129,6 +129,17 @@ public final class ReplicationWaits {
 	}
 
 	/**
+	 * Return whether the settings of a session keep PostgreSQL from reporting a cancel.
+	 * @param connection a connection in auto-commit mode
+	 * @return whether a cancel would go unnoticed
+	 * @throws SQLException if the database cannot be queried
+	 */
+	public boolean suppressesWarning(Connection connection) throws SQLException {
+		return dialect(connection) == Dialect.POSTGRESQL
+				&& isTrue(connection, "CURRENT_SETTING('client_min_messages') = 'error'");
+	}
+
+	/**
 	 * Return whether the database lets commits wait for a standby, and shows them to
 	 * other sessions if that wait ends early.
 	 */
@@ -137,8 +148,12 @@ public final class ReplicationWaits {
 		if (database != Dialect.POSTGRESQL) {
 			return database == Dialect.MARIADB && readStatus(connection).waiting();
 		}
+		return isTrue(connection, "CURRENT_SETTING('synchronous_standby_names') <> ''");
+	}
+
+	private static boolean isTrue(Connection connection, String condition) throws SQLException {
 		try (Statement statement = connection.createStatement();
-				ResultSet row = statement.executeQuery("SELECT CURRENT_SETTING('synchronous_standby_names') <> ''")) {
+				ResultSet row = statement.executeQuery("SELECT " + condition)) {
 			return row.next() && row.getBoolean(1);
 		}
 	}
