@@ -32,12 +32,16 @@ public final class SharedClasses {
 
 	private final String classPath;
 
+	private final List<String> options;
+
 	/**
 	 * Write the classes down.
 	 * @param main the main class of the nodes
 	 * @param directory where they go
+	 * @param options options for all JVMs, which take precedence over the defaults
 	 */
-	public SharedClasses(Class<?> main, Path directory) {
+	public SharedClasses(Class<?> main, Path directory, String... options) {
+		this.options = List.of(options);
 		this.main = main;
 		this.directory = directory;
 		List<String> entries = new ArrayList<>();
@@ -97,6 +101,7 @@ public final class SharedClasses {
 						sharing + this.directory.resolve("classes.jsa"), "-Xlog:cds=off", "-Xlog:cds+dynamic=off",
 						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-XX:CompileThresholdScaling=4",
 						"-XX:MetaspaceSize=128m", "-Dprocesshub.cluster.failure-detection.preset=fast"));
+		command.addAll(this.options);
 		command.addAll(options);
 		command.addAll(List.of("-cp", this.classPath, this.main.getName(), "--processhub.store.type=jdbc",
 				"--processhub.store.jdbc.initialize-schema=always", "--spring.datasource.hikari.maximum-pool-size=2",
