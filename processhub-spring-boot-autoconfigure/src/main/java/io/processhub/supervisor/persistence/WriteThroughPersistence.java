@@ -417,10 +417,12 @@ final class WriteThroughPersistence extends DurablePersistence {
 	@Override
 	public Snapshot snapshot(@Nullable EncodedState state) {
 		synchronized (this.cell) {
-			InstanceHandle instance = this.cell.instance();
-			return Snapshot.of(state, this.gate.calls(), this.cell.reminders())
-				.withWork((instance != null) ? instance.workStatus() : WorkStatus.UNKNOWN);
+			return Snapshot.of(state, this.gate.calls(), this.cell.reminders()).withWork(workOf(this.cell.instance()));
 		}
+	}
+
+	private WorkStatus workOf(@Nullable InstanceHandle instance) {
+		return (this.stored && instance != null) ? instance.workStatus() : WorkStatus.UNKNOWN;
 	}
 
 	private Snapshot snapshotToWrite(@Nullable EncodedState state) {
@@ -575,7 +577,7 @@ final class WriteThroughPersistence extends DurablePersistence {
 
 	@Override
 	public boolean onWorkAdded(InstanceHandle instance) {
-		if (this.workRecorded || instance.workStatus() != WorkStatus.PRESENT) {
+		if (this.workRecorded || workOf(instance) != WorkStatus.PRESENT) {
 			return false;
 		}
 		this.workRecorded = true;
@@ -646,10 +648,16 @@ final class WriteThroughPersistence extends DurablePersistence {
 		for (MessageOutput output : lost) {
 			// Only the first lost message can have taken the checkpoint, which includes
 			// all earlier messages. The duplicate of a persisted call stays recorded
-			String reason = ((checkpointed && output == lost.get(0)) || findReply(output.callId(), true) != null)
+			boolean maybeSaved = (checkpointed && output == lost.get(0)) || findReply(output.callId(), true) != null;
+			String reason = maybeSaved
 					? "it crashed before the reply was sent, but changes made by the call may have been saved: "
 					: "it crashed before its state was saved, so the changes made by the message are lost: ";
-			output.fail(unavailable(reason + ErrorText.of(crash), crash));
+			String text = reason + ErrorText.of(crash);
+			// Of several messages, any one may have made the state unwritable, so that a
+			// retry of the others can succeed
+			boolean atFault = lost.size() == 1 && !maybeSaved && !instance.hasCrashedOverMessage();
+			output.fail(atFault ? this.cell.persistenceContext().saveFailed(this.cell.id(), text, crash)
+					: unavailable(text, crash));
 		}
 	}
 
@@ -675,6 +683,11 @@ final class WriteThroughPersistence extends DurablePersistence {
 	@Override
 	public Snapshot stateAfterCrash() {
 		return this.gate.restart();
+	}
+
+	@Override
+	public boolean needsHandover() {
+		return !this.stored || !isAvailable() || !this.cell.stateWriter().isTransactionSufficient();
 	}
 
 	@Override
