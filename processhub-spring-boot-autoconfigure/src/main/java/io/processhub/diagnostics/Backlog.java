@@ -87,8 +87,7 @@ public record Backlog(List<Group> groups, List<TaskBacklog> tasks, boolean compl
 				case WAITING -> new Key(Status.WAITING, message.name(), "");
 				case STUCK -> new Key(Status.STUCK, message.name(), "");
 				case FAILED -> new Key(Status.DEAD, message.name(), exception);
-				case DELAYED ->
-					FailedAttempts.exist(message) ? new Key(Status.RETRYING, message.name(), exception) : null;
+				case DELAYED -> (message.attempts() > 0) ? new Key(Status.RETRYING, message.name(), exception) : null;
 			};
 		}
 

@@ -67,8 +67,7 @@ public record BulkRequest(Action action, MessageStatus status, DeadLetterFilter 
 
 	public boolean matches(MessageInfo message) {
 		return (this.confirmed == null || message.id() <= this.confirmed.lastId())
-				&& (this.status == MessageStatus.FAILED || FailedAttempts.exist(message))
-				&& this.filter.matches(message);
+				&& (this.status == MessageStatus.FAILED || message.attempts() > 0) && this.filter.matches(message);
 	}
 
 	/**

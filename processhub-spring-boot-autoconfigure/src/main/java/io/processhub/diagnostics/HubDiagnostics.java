@@ -5,7 +5,6 @@
 
 package io.processhub.diagnostics;
 
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 import io.processhub.ProcessHubException;
@@ -42,10 +41,9 @@ public interface HubDiagnostics extends WarningSource {
 
 	/**
 	 * Read the open requests of a process from the store, without activating the process.
-	 * @return completes with the requests, oldest first; empty if the process is not
-	 * stored
+	 * @return completes with a report, which has no requests if the process is not stored
 	 */
-	CompletionStage<List<RequestSummary>> requests(String processId);
+	CompletionStage<ProcessReport.Stored> requests(String processId);
 
 	ProcessInspection processes();
 

@@ -20,6 +20,7 @@ import io.processhub.ProcessInfo;
 import io.processhub.ProcessState;
 import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
+import io.processhub.store.StoredRequest;
 
 /**
  * Converts the report and the journal of a process to the JSON of the Actuator endpoint
@@ -56,6 +57,7 @@ public final class ProcessJson {
 		}
 		json.put("reminders", stored.reminders().stream().map(ProcessJson::reminder).toList());
 		json.put("requests", stored.requests().stream().map((request) -> request(request, report.nodes())).toList());
+		json.put("openRequests", stored.openRequests());
 		json.put("messages", stored.messages().stream().map(ProcessJson::message).toList());
 		json.put("moreMessages", stored.moreMessages());
 		json.put("warnings", report.warnings());
@@ -100,11 +102,13 @@ public final class ProcessJson {
 				reminder.error());
 	}
 
-	static Map<String, Object> request(RequestSummary request, List<HubReport.Node> nodes) {
-		return ReportJson.object("id", request.id(), "name", request.name(), "recipient", request.recipient(), "sentAt",
-				text(request.sentAt()), "ageMillis", request.age().toMillis(), "timeoutReported",
-				request.timeoutReported(), "message",
-				(request.message() != null) ? withAttempt(request.message(), nodes) : null);
+	static Map<String, Object> request(RequestSummary summary, List<HubReport.Node> nodes) {
+		StoredRequest request = summary.request();
+		return ReportJson.object("id", request.id(), "name", request.type(), "requestName", request.name(), "recipient",
+				request.recipient(), "status", request.status().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+				"sentAt", text(request.sentAt()), "ageMillis", summary.age().toMillis(), "deadline",
+				text(request.deadline()), "timeoutReported", request.failureReported(), "message",
+				(summary.message() != null) ? withAttempt(summary.message(), nodes) : null);
 	}
 
 	private static Map<String, Object> withAttempt(MessageReport message, List<HubReport.Node> nodes) {

@@ -32,14 +32,15 @@ public record ProcessReport(String id, Instant time, @Nullable ProcessInfo activ
 	 * @param info the process, or {@code null} if it is not stored
 	 * @param result the result, if the process has completed
 	 * @param reminders the reminders, earliest first
-	 * @param requests the open requests, oldest first
+	 * @param requests the oldest open requests
+	 * @param openRequests the number of all open requests
 	 * @param messages the first unhandled messages of each status
 	 * @param moreMessages whether the process has further messages
 	 */
 	public record Stored(@Nullable StoredProcessInfo info, @Nullable Result result, List<ReminderSummary> reminders,
-			List<RequestSummary> requests, List<MessageReport> messages, boolean moreMessages) {
+			List<RequestSummary> requests, int openRequests, List<MessageReport> messages, boolean moreMessages) {
 
-		public static final Stored NOTHING = new Stored(null, null, List.of(), List.of(), List.of(), false);
+		public static final Stored NOTHING = new Stored(null, null, List.of(), List.of(), 0, List.of(), false);
 
 	}
 

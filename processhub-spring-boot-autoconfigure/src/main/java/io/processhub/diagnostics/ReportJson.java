@@ -52,8 +52,9 @@ public final class ReportJson {
 					.toList());
 	}
 
-	public static Map<String, Object> ofRequests(List<RequestSummary> requests) {
-		return object("requests", requests.stream().map((request) -> ProcessJson.request(request, List.of())).toList());
+	public static Map<String, Object> ofRequests(ProcessReport.Stored stored) {
+		return object("openRequests", stored.openRequests(), "requests",
+				stored.requests().stream().map((request) -> ProcessJson.request(request, List.of())).toList());
 	}
 
 	static List<Map<String, Object>> largest(List<Map<String, Object>> objects, String name, int limit) {

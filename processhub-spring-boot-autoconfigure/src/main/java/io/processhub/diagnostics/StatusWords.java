@@ -44,7 +44,7 @@ public final class StatusWords {
 	private static CompletableFuture<StoredPage<MessageInfo>> listRetrying(ProcessHubOperations hub, MessageQuery query,
 			int pages) {
 		return hub.messages(query).thenCompose((page) -> {
-			List<MessageInfo> retrying = page.items().stream().filter(FailedAttempts::exist).toList();
+			List<MessageInfo> retrying = page.items().stream().filter((message) -> message.attempts() > 0).toList();
 			return (retrying.isEmpty() && page.next() != null && pages > 1)
 					? listRetrying(hub, query.after(page.next()), pages - 1)
 					: CompletableFuture.completedFuture(new StoredPage<>(retrying, page.next()));

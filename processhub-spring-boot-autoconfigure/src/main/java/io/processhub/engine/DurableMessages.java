@@ -52,7 +52,6 @@ record DurableMessages(MessageTable table, CallReplies callReplies, WorkflowMess
 		this.tasks.start();
 		this.lostRuns.onPossibleCrash();
 		this.poller.start();
-		this.processResults.start();
 		this.check.start();
 	}
 

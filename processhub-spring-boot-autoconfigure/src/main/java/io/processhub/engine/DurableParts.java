@@ -26,7 +26,6 @@ import io.processhub.engine.messages.MessageReplacements;
 import io.processhub.engine.messages.MessageResults;
 import io.processhub.engine.messages.MessageTable;
 import io.processhub.engine.messages.MessageWriter;
-import io.processhub.engine.messages.ParkedRequests;
 import io.processhub.engine.messages.ProcessEraser;
 import io.processhub.engine.messages.ProcessResults;
 import io.processhub.engine.messages.RequestSender;
@@ -73,18 +72,17 @@ final class DurableParts {
 		ProcessCreator creator = new BatchingProcessCreator(context, readiness, specs, hub.commands::startForMessages,
 				hub.sleeping);
 		ResultWaiters waiters = new ResultWaiters(context, hub.calls, hub.registry, specs, requests, table);
-		ParkedRequests parked = new ParkedRequests(context, store.store(), messages);
 		MessageNotifier notifier = new MessageNotifier(context, hub.registry, hub.nodes, hub.requests, readiness,
-				creator, reader, absent, parked, messages, new CommitReads(hub.supervisor, reader), hub::demand);
+				creator, reader, absent, messages, new CommitReads(hub.supervisor, reader), hub::demand);
 		DurableSender sender = new DurableSender(hub.calls, table, writer, notifier,
 				new MessageReplacements(messages, tasks::currentMessageId), specs, observer, ports.propagation(),
 				ports.scheduler(), hub.settings.callTimeout());
 		MessageBacklog backlog = new MessageBacklog(messages, notifier);
 		MessageGroups groups = new MessageGroups(context, table, notifier);
 		return new DurableMessages(table, new CallReplies(context, table, ports.codec()), messages, sender, writer,
-				reader, results, new MessagePoller(context, hub.nodes, readiness, table, notifier), backlog,
+				reader, results, new MessagePoller(context, hub.nodes, readiness, messages, notifier), backlog,
 				new ProcessResults(context, messages, waiters,
-						new ResultAnnouncer(context, hub.nodes, hub.requests, waiters), parked),
+						new ResultAnnouncer(context, hub.nodes, hub.requests, waiters)),
 				groups,
 				new DeadLetterService(context, table, backlog, () -> hub.nodes.cluster().quorum(), groups::forget),
 				notifier, new RequestSender(context, sender, messages, notifier), tasks,

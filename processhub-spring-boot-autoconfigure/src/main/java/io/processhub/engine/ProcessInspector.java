@@ -70,7 +70,7 @@ final class ProcessInspector implements ProcessInspection {
 			.stream()
 			.filter((request) -> request.message() != null
 					&& request.message().status() == MessageReport.Status.WAITING)
-			.flatMap((request) -> Stream.ofNullable(TaskType.nameOf(request.recipient())))
+			.flatMap((request) -> Stream.ofNullable(TaskType.nameOf(request.request().recipient())))
 			.distinct()
 			.toList();
 		return tasks.isEmpty() ? CompletableFuture.completedStage(List.of())
@@ -112,7 +112,7 @@ final class ProcessInspector implements ProcessInspection {
 	}
 
 	private MessageInspector messages() {
-		return new MessageInspector(this.hub.context, this.hub.messages().table(), this.hub.messages().notifier());
+		return new MessageInspector(this.hub.messages().table(), this.hub.messages().notifier());
 	}
 
 	private <T> CompletionStage<T> withStoreTimeout(CompletionStage<T> query) {

@@ -24,7 +24,6 @@ import io.processhub.diagnostics.NodeReport;
 import io.processhub.diagnostics.OperatorAction;
 import io.processhub.diagnostics.ProcessLoad;
 import io.processhub.diagnostics.ProcessReport;
-import io.processhub.diagnostics.RequestSummary;
 import io.processhub.diagnostics.RunningAttempts;
 import io.processhub.diagnostics.TaskOverview;
 import io.processhub.diagnostics.WarningSource;
@@ -177,8 +176,8 @@ final class ReportCollector implements HubDiagnostics {
 	}
 
 	@Override
-	public CompletionStage<List<RequestSummary>> requests(String processId) {
-		return processes().read(processId).thenApply(ProcessReport.Stored::requests);
+	public CompletionStage<ProcessReport.Stored> requests(String processId) {
+		return processes().read(processId);
 	}
 
 	@Override

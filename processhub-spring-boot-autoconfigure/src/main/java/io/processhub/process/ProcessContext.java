@@ -352,6 +352,28 @@ public interface ProcessContext {
 	int openRequests();
 
 	/**
+	 * Return the number of {@linkplain #openRequests() open requests} with a name. Use
+	 * this method to join a fan-out, so that unrelated requests do not hold up the join.
+	 * @param name the {@linkplain RequestOptions#named name} of the requests
+	 * @return the number of requests
+	 */
+	int openRequests(String name);
+
+	/**
+	 * Return the request whose outcome is being handled.
+	 * @return the request in an {@code @OnReply} or {@code @OnFailure} method, and an
+	 * empty result elsewhere
+	 */
+	Optional<RequestInfo> currentRequest();
+
+	/**
+	 * Return the current time of the hub, by which reminders fire and requests time out.
+	 * In a {@code @ProcessHubTest}, this is the manual time.
+	 * @return the time, with a precision of milliseconds
+	 */
+	Instant now();
+
+	/**
 	 * Set the result of this process, unless it already has one. The result is committed
 	 * together with the state, and stays until the process is deleted or expires. Callers
 	 * obtain it with {@link ProcessReference#result}, and it is the reply to all requests

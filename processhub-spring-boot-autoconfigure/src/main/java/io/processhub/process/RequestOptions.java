@@ -5,6 +5,7 @@
 
 package io.processhub.process;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -47,6 +48,8 @@ public final class RequestOptions {
 	 */
 	public static RequestOptions named(String name) {
 		NameLimit.check("name", name);
+		Assert.isTrue(name.indexOf(0) < 0 && StandardCharsets.UTF_8.newEncoder().canEncode(name),
+				"'name' must not contain a NUL character or an unpaired surrogate");
 		return new RequestOptions(name, null, false, false);
 	}
 

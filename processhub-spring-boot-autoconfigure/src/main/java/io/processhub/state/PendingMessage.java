@@ -30,6 +30,8 @@ public final class PendingMessage {
 
 	private volatile boolean cancelled;
 
+	private boolean applied;
+
 	private boolean optional;
 
 	private boolean replacement;
@@ -132,6 +134,16 @@ public final class PendingMessage {
 	 */
 	public CompletableFuture<Boolean> committed() {
 		return this.committed;
+	}
+
+	/**
+	 * Record that a snapshot with this change has been committed.
+	 * @return whether that snapshot is the first one
+	 */
+	public synchronized boolean markCommitted() {
+		boolean first = !this.applied;
+		this.applied = true;
+		return first;
 	}
 
 }

@@ -38,13 +38,6 @@ public record ProcessResult(boolean failed, List<String> types, String text) {
 				fields.getOrDefault("text", ""));
 	}
 
-	/**
-	 * Return whether a reminder stands for the result or for a {@link WaitingRequest}.
-	 */
-	static boolean isReminderName(String name) {
-		return name.equals(REMINDER_NAME) || name.startsWith(WaitingRequest.PREFIX);
-	}
-
 	public Reminder toReminder() {
 		return Reminder.ofFields(Map.of("failed", String.valueOf(this.failed), "types", String.join(",", this.types),
 				"text", this.text));

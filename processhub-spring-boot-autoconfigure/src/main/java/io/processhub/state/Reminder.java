@@ -48,6 +48,11 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 		@Nullable String messageClass, byte[] message, long delay, long planned, int failures,
 		Map<String, String> context) {
 
+	/**
+	 * The due time of a reminder that has no attempt left.
+	 */
+	public static final Instant NO_DUE_TIME = Instant.parse("2200-01-01T00:00:00.001Z");
+
 	private static final Backoff BACKOFF = Backoff.exponential(Duration.ofSeconds(1), Duration.ofHours(1));
 
 	/**
@@ -60,7 +65,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 
 	private static final int MAX_ERROR_LENGTH = 500;
 
-	private static final long NEVER = OpenRequest.NEVER.toEpochMilli();
+	private static final long NEVER = NO_DUE_TIME.toEpochMilli();
 
 	/**
 	 * Create a reminder that has not failed yet.
@@ -188,8 +193,7 @@ public record Reminder(long due, long period, @Nullable String cron, @Nullable S
 	}
 
 	/**
-	 * Return whether this reminder will fire, which a dead letter and an
-	 * {@link OpenRequest} do not.
+	 * Return whether this reminder will fire, which a dead letter does not.
 	 */
 	public boolean isScheduled() {
 		return this.due != NEVER;

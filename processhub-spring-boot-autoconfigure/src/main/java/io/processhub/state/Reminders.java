@@ -46,15 +46,11 @@ public record Reminders(Map<String, Reminder> byName) {
 	}
 
 	/**
-	 * Return whether there are no reminders other than those that stand for the result
-	 * and for the requests that wait for it.
+	 * Return whether there are no reminders other than the one that stands for the
+	 * result.
 	 */
 	public boolean hasOnlyResult() {
-		return this.byName.keySet().stream().allMatch(ProcessResult::isReminderName);
-	}
-
-	public boolean hasOpenRequests() {
-		return hasNumberedRequests() || this.byName.keySet().stream().anyMatch(OpenRequest::isReminderName);
+		return this.byName.keySet().stream().allMatch(ProcessResult.REMINDER_NAME::equals);
 	}
 
 	/**
@@ -64,20 +60,8 @@ public record Reminders(Map<String, Reminder> byName) {
 		return this.byName.values().stream().anyMatch((reminder) -> reminder.due() <= time);
 	}
 
-	boolean hasNumberedRequests() {
-		return this.byName.containsKey(NumberedRequests.REMINDER_NAME);
-	}
-
-	/**
-	 * Return whether the named reminder has a serialized message.
-	 */
-	public static boolean hasMessage(String name) {
-		return !name.equals(NumberedRequests.REMINDER_NAME);
-	}
-
 	/**
 	 * Return a copy in which the named reminder is set, or removed if it is {@code null}.
-	 * Open requests are numbered if that is necessary to make room.
 	 */
 	public Reminders with(String name, @Nullable Reminder reminder) {
 		Map<String, Reminder> changed = new LinkedHashMap<>(this.byName);
@@ -87,11 +71,8 @@ public record Reminders(Map<String, Reminder> byName) {
 		else {
 			changed.remove(name);
 		}
-		if (changed.size() > CAPACITY + (changed.containsKey(NumberedRequests.REMINDER_NAME) ? 1 : 0)) {
-			Assert.state(changed.keySet().stream().anyMatch(OpenRequest::isReminderName),
-					() -> "A process can have %d reminders at most, including failed reminders".formatted(CAPACITY));
-			return new OpenRequests(new Reminders(changed)).numberAll();
-		}
+		Assert.state(changed.size() <= CAPACITY,
+				() -> "A process can have %d reminders at most, including failed reminders".formatted(CAPACITY));
 		return changed.isEmpty() ? NONE : new Reminders(Collections.unmodifiableMap(changed));
 	}
 
@@ -123,11 +104,11 @@ public record Reminders(Map<String, Reminder> byName) {
 	}
 
 	/**
-	 * Return whether a reminder was set by the application, as opposed to standing for a
-	 * request or the result.
+	 * Return whether a reminder was set by the application, as opposed to standing for
+	 * the result.
 	 */
 	public static boolean isOfApplication(String name) {
-		return hasMessage(name) && !OpenRequest.isReminderName(name) && !ProcessResult.isReminderName(name);
+		return !name.equals(ProcessResult.REMINDER_NAME);
 	}
 
 	/**

@@ -5,9 +5,7 @@
 
 package io.processhub.state;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
@@ -37,11 +35,6 @@ import io.processhub.wire.WireWriter;
  * control character. A node that does not save the process type in the store marks its
  * JSON with a leading space. Nodes of the earlier release {@code 96ec812d} do not know
  * that marker, and skip it as white space.
- * <p>
- * If a snapshot has {@link NumberedRequests}, its version is written as the highest
- * possible one, and their reminder has the real version. A node of release
- * {@code 841127b0}, which would discard their outcomes, then refuses the state and leaves
- * the process to other nodes.
  */
 public final class SnapshotFormat {
 
@@ -52,13 +45,6 @@ public final class SnapshotFormat {
 	private static final int OUTAGE_COPY = 0xB3;
 
 	private static final byte UNSTORED = ' ';
-
-	private static final int VERSION_GUARD = Integer.MAX_VALUE;
-
-	private static final String REAL_VERSION = "version";
-
-	private static final EncodedState GUARD_WITHOUT_STATE = new EncodedState(EncodedState.Encoding.JSON, VERSION_GUARD,
-			"null".getBytes(StandardCharsets.UTF_8));
 
 	/**
 	 * The shortest valid encoding of an empty deduplication table without reminders. The
@@ -82,7 +68,7 @@ public final class SnapshotFormat {
 	 */
 	public static byte @Nullable [] write(Snapshot snapshot) {
 		byte[] book = writeBook(snapshot);
-		byte[] state = writeState(guardedState(snapshot));
+		byte[] state = writeState(snapshot.state());
 		return (book != null) ? writeWithBook(book, state).toByteArray() : state;
 	}
 
@@ -91,8 +77,7 @@ public final class SnapshotFormat {
 	 * snapshot or a later one. {@link #read} ignores the flag.
 	 */
 	public static byte[] writeAsStored(Snapshot snapshot) {
-		return writeWithBook(Objects.requireNonNullElse(writeBook(snapshot), EMPTY_BOOK),
-				writeState(guardedState(snapshot)))
+		return writeWithBook(Objects.requireNonNullElse(writeBook(snapshot), EMPTY_BOOK), writeState(snapshot.state()))
 			.writeBoolean(true)
 			.toByteArray();
 	}
@@ -133,7 +118,7 @@ public final class SnapshotFormat {
 	 * Convert a snapshot to the columns of the store.
 	 */
 	public static StoredState toColumns(Snapshot snapshot) {
-		EncodedState state = guardedState(snapshot);
+		EncodedState state = snapshot.state();
 		return (state != null) ? new StoredState(state.version(), state.bytes(), writeBook(snapshot))
 				: new StoredState(1, null, writeBook(snapshot));
 	}
@@ -196,34 +181,6 @@ public final class SnapshotFormat {
 		return (value.length > 0 && value[0] >= ' ') ? EncodedState.Encoding.JSON : EncodedState.Encoding.BINARY;
 	}
 
-	private static @Nullable EncodedState guardedState(Snapshot snapshot) {
-		EncodedState state = snapshot.state();
-		if (!snapshot.reminders().hasNumberedRequests()) {
-			return state;
-		}
-		return (state != null) ? new EncodedState(state.encoding(), VERSION_GUARD, state.bytes()) : GUARD_WITHOUT_STATE;
-	}
-
-	private static Reminders withRealVersion(Snapshot snapshot) {
-		Reminder numbered = snapshot.reminders().get(NumberedRequests.REMINDER_NAME);
-		if (numbered == null) {
-			return snapshot.reminders();
-		}
-		EncodedState state = snapshot.state();
-		return snapshot.reminders()
-			.with(NumberedRequests.REMINDER_NAME, numbered
-				.withContext((state != null) ? Map.of(REAL_VERSION, String.valueOf(state.version())) : Map.of()));
-	}
-
-	private static @Nullable EncodedState withoutGuard(@Nullable EncodedState state, Reminders reminders) {
-		Reminder numbered = reminders.get(NumberedRequests.REMINDER_NAME);
-		if (numbered == null) {
-			return state;
-		}
-		int version = Integer.parseInt(numbered.context().getOrDefault(REAL_VERSION, "0"));
-		return (state != null && version != 0) ? new EncodedState(state.encoding(), version, state.bytes()) : null;
-	}
-
 	private static byte @Nullable [] writeState(@Nullable EncodedState state) {
 		if (state == null) {
 			return null;
@@ -259,7 +216,7 @@ public final class SnapshotFormat {
 			return snapshot.handledCalls();
 		}
 		WireWriter writer = new WireWriter(128);
-		withRealVersion(snapshot).writeTo(writer, withWork);
+		snapshot.reminders().writeTo(writer, withWork);
 		if (withWork) {
 			writer.writeBoolean(snapshot.work() == WorkStatus.PRESENT);
 		}
@@ -279,7 +236,7 @@ public final class SnapshotFormat {
 		WireReader reader = new WireReader(book);
 		CallDeduplicationTable calls = CallDeduplicationTable.readFrom(reader);
 		Reminders reminders = (reader.remaining() > 0) ? Reminders.readFrom(reader) : Reminders.NONE;
-		Snapshot snapshot = Snapshot.of(withoutGuard(state, reminders), calls, reminders);
+		Snapshot snapshot = Snapshot.of(state, calls, reminders);
 		return (reader.remaining() > 0) ? snapshot.withWork(reader.readBoolean() ? WorkStatus.PRESENT : WorkStatus.NONE)
 				: snapshot;
 	}

@@ -6,11 +6,11 @@
 package io.processhub.store;
 
 /**
- * A change to the stored durable messages: a process has either sent a message or handled
- * one.
+ * A change to the stored durable messages: a process has sent or handled a message, or
+ * has changed a request.
  *
  * @since 0.1.0
  */
-public sealed interface MessageChange permits NewMessage, HandledMessage {
+public sealed interface MessageChange permits NewMessage, HandledMessage, RequestChange {
 
 }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
@@ -28,15 +27,12 @@ import io.processhub.MessageStatus;
  * for a message that is being handled: only the instance of the target process reads the
  * message, and only an instance that can still save its state can mark it as handled.
  * <p>
- * A commit that adds an outcome also deletes the delayed message with its
- * {@link NewMessage#cancelledKey()}. A commit that removes a process with
- * {@linkplain RequestKeys#prefixOf(String) requests} adds their
- * {@link RequestCancellation}. A {@linkplain NewMessage#isCallReply() reply to a call} is
- * added as a handled message, whose key and body are retained until its due time.
+ * A {@linkplain NewMessage#isCallReply() reply to a call} is added as a handled message,
+ * whose key and body are retained until its due time.
  *
  * @since 0.1.0
  */
-public interface MessageStore {
+public interface MessageStore extends RequestStore {
 
 	/**
 	 * Add messages in one commit, and assign increasing ids to them. A message is skipped
@@ -150,9 +146,9 @@ public interface MessageStore {
 	Slice<QueueHead> heads(String hub, String after, int limit);
 
 	/**
-	 * Return whether both {@link #release} and {@link #recipients} are certain to find
-	 * nothing. A store that cannot tell more cheaply than those two returns
-	 * {@code false}.
+	 * Return whether {@link #release}, {@link #recipients} and {@link #resolveRequests}
+	 * are certain to find nothing. A store that cannot tell more cheaply than those
+	 * returns {@code false}.
 	 * @param hub the hub id
 	 * @param now the current time
 	 * @return whether the hub can skip a poll
@@ -359,29 +355,6 @@ public interface MessageStore {
 	 * @param replacement the callbacks, which do not refer to the message
 	 */
 	void prepareReplacement(NewMessage message, Replacement replacement);
-
-	/**
-	 * Admit attempts of requests, and {@linkplain RequestKeys#toBegun record} that in
-	 * their keys. A request is refused if it is not waiting, is locked, or is covered by
-	 * a {@linkplain RequestCancellation#prefixesFor stored cancellation}.
-	 * @param hub the hub id
-	 * @param ids the ids of messages that have {@link RequestKeys}
-	 * @return the ids of the admitted requests
-	 */
-	Set<Long> beginRequests(String hub, Collection<Long> ids);
-
-	/**
-	 * In one commit, {@linkplain #complete complete} some of the waiting, delayed and
-	 * failed messages that cancellations cover, and delete the cancellations that cover
-	 * none. The hub repeats the call for the rest.
-	 * @param hub the hub id
-	 * @param cancellations the cancellations
-	 * @param outcomes returns the outcome of a message, if it needs one. The key of that
-	 * message must not change until the commit
-	 * @return the ids of the completed messages
-	 */
-	Set<Long> cancelRequests(String hub, List<RequestCancellation> cancellations,
-			BiFunction<RequestCancellation, StoredMessage, Optional<NewMessage>> outcomes);
 
 	/**
 	 * Read the replies with the given keys. The result must include every committed reply

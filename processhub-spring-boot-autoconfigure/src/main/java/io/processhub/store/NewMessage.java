@@ -19,20 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param sentAt when the message was sent
  * @param dueAt when the message is due, or {@code null} if it is due immediately,
  * regardless of any clock
+ * @param requestId the id of the {@link StoredRequest} that this message is, or is an
+ * outcome of
  * @since 0.1.0
  */
 public record NewMessage(String processId, @Nullable String key, String name, byte[] body, Instant sentAt,
-		@Nullable Instant dueAt) implements MessageChange {
-
-	/**
-	 * The prefix of the key of a request's final outcome. The id of the request follows.
-	 */
-	public static final String OUTCOME_KEY_PREFIX = "processhub.outcome:";
-
-	/**
-	 * The prefix of the key of a request's timeout. The id of the request follows.
-	 */
-	public static final String TIMEOUT_KEY_PREFIX = "processhub.timeout:";
+		@Nullable Instant dueAt, @Nullable String requestId) implements MessageChange {
 
 	/**
 	 * The name of a {@linkplain #isCallReply() reply to a call}, and the prefix of its
@@ -41,6 +33,20 @@ public record NewMessage(String processId, @Nullable String key, String name, by
 	public static final String CALL_REPLY_NAME = "processhub.call-reply";
 
 	private static final String JOURNAL_ENTRY_NAME = "processhub.journal-entry";
+
+	/**
+	 * Create a message that belongs to no request.
+	 * @param processId the id of the target process
+	 * @param key the idempotency key, or {@code null} if there is none
+	 * @param name the display name
+	 * @param body the message as JSON
+	 * @param sentAt when the message was sent
+	 * @param dueAt when the message is due, or {@code null} if it is due immediately
+	 */
+	public NewMessage(String processId, @Nullable String key, String name, byte[] body, Instant sentAt,
+			@Nullable Instant dueAt) {
+		this(processId, key, name, body, sentAt, dueAt, null);
+	}
 
 	/**
 	 * Create an entry for the journal of a process. Only a store that has a
@@ -71,15 +77,6 @@ public record NewMessage(String processId, @Nullable String key, String name, by
 	 */
 	public boolean isCallReply() {
 		return CALL_REPLY_NAME.equals(this.name);
-	}
-
-	/**
-	 * Return the key of the timeout that this message makes obsolete.
-	 * @return the key, or {@code null} if this message cancels no timeout
-	 */
-	public @Nullable String cancelledKey() {
-		return (this.key != null && this.key.startsWith(OUTCOME_KEY_PREFIX))
-				? TIMEOUT_KEY_PREFIX + this.key.substring(OUTCOME_KEY_PREFIX.length()) : null;
 	}
 
 }

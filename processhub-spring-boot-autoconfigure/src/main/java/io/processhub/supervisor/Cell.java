@@ -84,6 +84,7 @@ final class Cell extends StoppableCell {
 
 	Cell(SupervisorContext context, Activation activation, StartBatch starting) {
 		super(context, CellDescriptor.of(activation), NextStart.of(activation, starting), Phase.BEHIND);
+		persistence().loadRequests(activation.requests());
 	}
 
 	/**
@@ -716,7 +717,8 @@ final class Cell extends StoppableCell {
 		Duration idle = onDemand.idleTime(spec(), running.hasTimers(),
 				reminders().get(ProcessResult.REMINDER_NAME) != null);
 		if (idle != null && isWokenOnly()) {
-			idle = OnDemand.idleTimeAfterWake(idle, reminders(), this.context.scheduler.sharedTimeMillis());
+			idle = OnDemand.idleTimeAfterWake(idle, reminders(), persistence().requests().size() > 0,
+					this.context.scheduler.sharedTimeMillis());
 		}
 		int ticks = (int) Math.floorDiv(now, NANOS_PER_TICK) - this.lastActiveAt;
 		if (idle == null || ticks * NANOS_PER_TICK < TimeUnit.NANOSECONDS.convert(idle)) {

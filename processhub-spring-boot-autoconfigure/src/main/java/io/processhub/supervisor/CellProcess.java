@@ -232,6 +232,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 		this.descriptor = CellDescriptor.of(activation);
 		this.restarts = null;
 		this.nextStart = NextStart.of(activation, batch);
+		this.persistence.loadRequests(activation.requests());
 	}
 
 	/**
@@ -320,7 +321,8 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 	synchronized void chargeBudget() {
 		if (this.size == 0 && phase() != Phase.GONE) {
 			byte[] state = (this.nextStart != null) ? this.nextStart.state() : null;
-			this.size = ProcessSize.of(type(), spec(), (state != null) ? state.length : 0);
+			this.size = ProcessSize.of(type(), spec(), (state != null) ? state.length : 0)
+					+ this.persistence.requests().heapSize();
 			this.load.share.add(this.id, this.size, this.context.scheduler.nanoTime());
 		}
 	}
@@ -337,6 +339,7 @@ abstract sealed class CellProcess extends CellPhase implements CellHandle permit
 		int measured = ProcessSize.of(type(), spec(), serialized, state);
 		synchronized (this) {
 			if (this.size != 0) {
+				measured += this.persistence.requests().heapSize();
 				this.load.share.resize(this.id, this.size, measured);
 				this.size = measured;
 				this.measuredStateSize = serialized;

@@ -22,10 +22,12 @@ import io.processhub.directory.StoredSpec;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessStart;
 import io.processhub.process.ProcessTimer;
+import io.processhub.process.RequestInfo;
 import io.processhub.process.RequestOptions;
 import io.processhub.process.When;
 import io.processhub.state.JsonStateSerializer;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.HubScheduler;
 
 /**
  * The context of the object of a {@link DetachedInstance}. It describes the process,
@@ -36,9 +38,10 @@ import io.processhub.supervisor.definition.ProcessType;
  * @param processType the type of the process
  * @param spec the spec of the process
  * @param codec the codec between nodes
+ * @param scheduler the source of the time
  */
-record DetachedContext(String hub, HubNode node, ProcessType processType, StoredSpec spec,
-		PayloadCodec codec) implements ProcessContext {
+record DetachedContext(String hub, HubNode node, ProcessType processType, StoredSpec spec, PayloadCodec codec,
+		HubScheduler scheduler) implements ProcessContext {
 
 	@Override
 	public String id() {
@@ -149,6 +152,21 @@ record DetachedContext(String hub, HubNode node, ProcessType processType, Stored
 	@Override
 	public int openRequests() {
 		return 0;
+	}
+
+	@Override
+	public int openRequests(String name) {
+		return 0;
+	}
+
+	@Override
+	public Optional<RequestInfo> currentRequest() {
+		return Optional.empty();
+	}
+
+	@Override
+	public Instant now() {
+		return Instant.ofEpochMilli(this.scheduler.sharedTimeMillis());
 	}
 
 	@Override

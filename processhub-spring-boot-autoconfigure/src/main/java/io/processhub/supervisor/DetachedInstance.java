@@ -18,6 +18,7 @@ import io.processhub.state.EncodedState;
 import io.processhub.state.Snapshot;
 import io.processhub.state.StateAccess;
 import io.processhub.supervisor.definition.ProcessType;
+import io.processhub.time.HubScheduler;
 
 /**
  * Restores a stored state into a temporary object of a process class, without starting
@@ -28,8 +29,10 @@ import io.processhub.supervisor.definition.ProcessType;
  * @param processType the type of the process
  * @param spec the spec of the process
  * @param codec the codec between nodes
+ * @param scheduler the source of the time
  */
-public record DetachedInstance(String hub, HubNode node, ProcessType processType, StoredSpec spec, PayloadCodec codec) {
+public record DetachedInstance(String hub, HubNode node, ProcessType processType, StoredSpec spec, PayloadCodec codec,
+		HubScheduler scheduler) {
 
 	/**
 	 * Pass an object with the state of a snapshot to an action, unless the state is that
@@ -74,7 +77,8 @@ public record DetachedInstance(String hub, HubNode node, ProcessType processType
 	private Object create() {
 		try {
 			Object bean = this.processType.factory()
-				.create(new DetachedContext(this.hub, this.node, this.processType, this.spec, this.codec));
+				.create(new DetachedContext(this.hub, this.node, this.processType, this.spec, this.codec,
+						this.scheduler));
 			StateAccess fields = this.processType.states().access();
 			if (fields != null) {
 				fields.check(bean);

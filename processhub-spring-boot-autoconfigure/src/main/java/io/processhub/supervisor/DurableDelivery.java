@@ -8,14 +8,17 @@ package io.processhub.supervisor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.state.OpenRequest;
+import io.processhub.process.RequestInfo;
 import io.processhub.state.PendingMessage;
 import io.processhub.store.HandledMessage;
+import io.processhub.store.OpenRequest;
+import io.processhub.store.RequestChange;
 import io.processhub.supervisor.handler.HandlerMethod;
 import io.processhub.supervisor.persistence.StoreCommits;
 
@@ -39,7 +42,12 @@ public final class DurableDelivery implements Envelope {
 	/**
 	 * The request of which this message is an outcome, as it was before the handler.
 	 */
-	private @Nullable OpenRequest request;
+	private volatile @Nullable OpenRequest request;
+
+	/**
+	 * The change with which this outcome closes its request, or marks it as failed.
+	 */
+	private @Nullable PendingMessage requestChange;
 
 	private volatile boolean attemptCounts = true;
 
@@ -127,20 +135,34 @@ public final class DurableDelivery implements Envelope {
 	}
 
 	/**
-	 * Return whether this message is an outcome that the process no longer expects. Its
-	 * request is closed, was made by an earlier process with the same id, or has already
-	 * been reported as failed. An outcome that is not claimable is treated alike.
+	 * Return whether this message is removed without invoking a handler. That applies to
+	 * a request for a result that the process already has, and to an outcome that the
+	 * process no longer expects. The request of such an outcome is closed, was made by an
+	 * earlier process with the same id, or has already been reported as failed. An
+	 * outcome that is not claimable is treated alike.
 	 */
 	boolean isObsolete(Cell cell) {
 		DurableMessage.Correlation correlation = this.stored.correlation();
 		if (correlation == null) {
-			return false;
+			StoreCommits store = this.stored.awaitsResult() ? cell.persistence().storeCommits() : null;
+			return store != null && new ResultSlot(cell, store).result() != null;
 		}
+		OpenRequest open;
 		synchronized (cell) {
-			this.request = correlation.claimable() ? cell.reminderScheduler().requests().find(correlation.requestId())
-					: null;
+			open = correlation.claimable() ? cell.persistence().requests().find(correlation.requestId()) : null;
 		}
-		return this.request == null || (this.request.failureReported() && !correlation.reply());
+		this.request = open;
+		return open == null || (open.failureReported() && !correlation.reply());
+	}
+
+	/**
+	 * Return the request of which this message is an expected outcome.
+	 */
+	Optional<RequestInfo> request() {
+		OpenRequest open = this.request;
+		DurableMessage.Correlation correlation = this.stored.correlation();
+		return (open != null && correlation != null)
+				? Optional.of(new RequestInfo(open.id(), open.name(), correlation.recipient())) : Optional.empty();
 	}
 
 	boolean isDeliverableTo(Instance instance) {
@@ -162,16 +184,10 @@ public final class DurableDelivery implements Envelope {
 		if (this.commits != null && this.stored.isRequest()) {
 			this.outcome = new PendingOutcome(cell, this.stored, this.commits);
 		}
-		if (correlation != null && this.request != null) {
-			updateRequest(cell, correlation.last() ? null : this.request.withFailureReported());
-		}
-	}
-
-	private void updateRequest(Cell cell, @Nullable OpenRequest next) {
-		if (this.request != null) {
-			synchronized (cell) {
-				cell.reminderScheduler().updateRequest((next != null) ? next : this.request, next != null);
-			}
+		if (this.commits != null && correlation != null && this.request != null) {
+			this.requestChange = this.commits
+				.include(correlation.last() ? new RequestChange.Close(correlation.requestId())
+						: new RequestChange.ReportFailure(correlation.requestId()));
 		}
 	}
 
@@ -192,12 +208,12 @@ public final class DurableDelivery implements Envelope {
 	 * Leave the message in the store, because the transaction of its handler has rolled
 	 * back.
 	 */
-	void rollBack(Cell cell) {
+	void rollBack() {
 		PendingMessage removed = this.pending;
 		if (this.commits != null && removed != null) {
 			this.commits.exclude(removed);
-			if (!removed.committed().getNow(false)) {
-				updateRequest(cell, this.request);
+			if (this.requestChange != null) {
+				this.commits.exclude(this.requestChange);
 			}
 		}
 		if (this.outcome != null) {

@@ -5,7 +5,6 @@
 
 package io.processhub.supervisor;
 
-import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -13,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.journal.EntryBuilder;
 import io.processhub.journal.Journal;
 import io.processhub.state.ProcessResult;
-import io.processhub.state.WaitingRequest;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.NewMessage;
+import io.processhub.store.RequestChange;
 import io.processhub.supervisor.handler.HandlerMethod;
 
 /**
@@ -77,21 +76,15 @@ public interface DurableMessage {
 	NewMessage replyWith(ProcessResult result);
 
 	/**
-	 * Return the replacement for this request while its recipient has no result.
+	 * Return the change that keeps this request while its recipient has no result.
 	 */
-	Parked park();
+	RequestChange.Accept awaitResult();
 
 	/**
-	 * Return the delayed messages that end this request if a checkpoint removes it and no
-	 * reply follows.
+	 * Return the change that makes the hub end this request if a checkpoint removes its
+	 * message and no reply follows.
 	 */
-	List<NewMessage> fallbacks();
-
-	/**
-	 * Note that the {@link #fallbacks()} may have been committed, so that the outcome has
-	 * to supersede them.
-	 */
-	void onCheckpoint();
+	RequestChange.Accept checkpoint();
 
 	/**
 	 * Called when an outcome of this request has been committed.
@@ -115,24 +108,16 @@ public interface DurableMessage {
 	@Nullable NewMessage journalEntryOfAttempt(Journal journal);
 
 	/**
-	 * The two traces of a request that waits for the result of its recipient.
-	 *
-	 * @param request the entry for the snapshot of the recipient
-	 * @param row the message that ends the request if the recipient is deleted
-	 */
-	record Parked(WaitingRequest request, NewMessage row) {
-	}
-
-	/**
 	 * Links an outcome to its request.
 	 *
 	 * @param requestId the id of the request
+	 * @param recipient the id of the process or queue that has received the request
 	 * @param reply whether the outcome is delivered as a reply
 	 * @param last whether no further outcome can follow
 	 * @param claimable {@code false} if the message is to be passed on even if the
 	 * request is open
 	 */
-	record Correlation(String requestId, boolean reply, boolean last, boolean claimable) {
+	record Correlation(String requestId, String recipient, boolean reply, boolean last, boolean claimable) {
 	}
 
 }

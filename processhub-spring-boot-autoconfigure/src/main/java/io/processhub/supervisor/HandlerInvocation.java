@@ -593,7 +593,7 @@ final class HandlerInvocation {
 			this.persistence.removeMerge(this.mergeId);
 		}
 		if (this.envelope instanceof DurableDelivery delivery) {
-			delivery.rollBack(this.cell);
+			delivery.rollBack();
 		}
 		if (this.persistence.storeCommits() == null && isFatal()) {
 			recordCauseOfCrash();

@@ -111,7 +111,7 @@ public final class HandlerJournal {
 	private static boolean isStrayOutcome(Cell cell, DurableMessage message) {
 		DurableMessage.Correlation correlation = message.correlation();
 		synchronized (cell) {
-			return correlation != null && cell.reminderScheduler().requests().find(correlation.requestId()) == null;
+			return correlation != null && cell.persistence().requests().find(correlation.requestId()) == null;
 		}
 	}
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.Assert;
 
 import io.processhub.HubNode;
@@ -26,6 +27,7 @@ import io.processhub.process.HubRunnable;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.ProcessStart;
 import io.processhub.process.ProcessTimer;
+import io.processhub.process.RequestInfo;
 import io.processhub.process.RequestOptions;
 import io.processhub.process.When;
 import io.processhub.state.EncodedState;
@@ -717,8 +719,26 @@ final class Instance implements ProcessContext, InstanceHandle {
 	@Override
 	public int openRequests() {
 		synchronized (this.cell) {
-			return this.cell.reminders().isEmpty() ? 0 : this.cell.reminderScheduler().requests().countAwaited();
+			return this.cell.persistence().requests().countExpected();
 		}
+	}
+
+	@Override
+	public int openRequests(String name) {
+		Assert.hasText(name, "'name' must not be empty");
+		synchronized (this.cell) {
+			return this.cell.persistence().requests().countExpected(name);
+		}
+	}
+
+	@Override
+	public Optional<RequestInfo> currentRequest() {
+		return (current() instanceof DurableDelivery delivery) ? delivery.request() : Optional.empty();
+	}
+
+	@Override
+	public Instant now() {
+		return Instant.ofEpochMilli(this.cell.context.scheduler.sharedTimeMillis());
 	}
 
 	private void sendNamedRequest(@Nullable String id, Object message, RequestOptions options) {

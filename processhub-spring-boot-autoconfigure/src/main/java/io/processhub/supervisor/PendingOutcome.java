@@ -5,13 +5,10 @@
 
 package io.processhub.supervisor;
 
-import java.util.List;
-
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.state.PendingMessage;
 import io.processhub.state.ProcessResult;
-import io.processhub.state.WaitingRequest;
 import io.processhub.store.NewMessage;
 import io.processhub.supervisor.persistence.StoreCommits;
 
@@ -20,8 +17,8 @@ import io.processhub.supervisor.persistence.StoreCommits;
  * request that it is handling.
  * <p>
  * A checkpoint can commit the removal before the handler has returned. Until then, the
- * commit therefore contains the {@linkplain DurableMessage#fallbacks() fallbacks} of the
- * request.
+ * commit therefore marks the request as {@linkplain DurableMessage#checkpoint()
+ * checkpointed}.
  */
 final class PendingOutcome {
 
@@ -29,23 +26,17 @@ final class PendingOutcome {
 
 	private final StoreCommits commits;
 
-	private final List<PendingMessage> fallbacks;
-
-	private final long snapshotsBefore;
-
-	private @Nullable PendingMessage pending;
-
 	private final ResultSlot slot;
 
-	private @Nullable WaitingRequest waiting;
+	private final PendingMessage checkpoint;
+
+	private @Nullable PendingMessage pending;
 
 	PendingOutcome(Cell cell, DurableMessage request, StoreCommits commits) {
 		this.slot = new ResultSlot(cell, commits);
 		this.request = request;
 		this.commits = commits;
-		this.snapshotsBefore = commits.snapshots();
-		this.fallbacks = request.fallbacks().stream().map((fallback) -> new PendingMessage(fallback, false)).toList();
-		this.fallbacks.forEach(commits::include);
+		this.checkpoint = commits.include(request.checkpoint());
 	}
 
 	/**
@@ -55,30 +46,19 @@ final class PendingOutcome {
 		if (this.pending != null && this.pending.committed().getNow(false)) {
 			return;
 		}
-		if (this.commits.snapshots() != this.snapshotsBefore) {
-			this.request.onCheckpoint();
-		}
 		if (error != null) {
 			replaceWith(this.request.committedFailure(error));
 		}
-		else if (this.request.awaitsResult()) {
-			awaitResult();
-		}
-		else {
+		else if (!this.request.awaitsResult()) {
 			replaceWith(this.request.reply(value));
 		}
-	}
-
-	private void awaitResult() {
-		ProcessResult result = this.slot.result();
-		if (result != null) {
+		else if (this.slot.result() instanceof ProcessResult result) {
 			replaceWith(this.request.replyWith(result));
-			return;
 		}
-		DurableMessage.Parked parked = this.request.park();
-		replaceWith(parked.row());
-		this.slot.add(parked.request());
-		this.waiting = parked.request();
+		else {
+			discard();
+			this.pending = this.slot.await(this.request.awaitResult());
+		}
 	}
 
 	private void replaceWith(NewMessage outcome) {
@@ -92,13 +72,9 @@ final class PendingOutcome {
 	}
 
 	void discard() {
-		this.fallbacks.forEach(this.commits::exclude);
+		this.commits.exclude(this.checkpoint);
 		if (this.pending != null) {
 			this.commits.exclude(this.pending);
-			if (this.waiting != null && !this.pending.committed().getNow(false)) {
-				this.slot.remove(this.waiting);
-				this.waiting = null;
-			}
 		}
 	}
 

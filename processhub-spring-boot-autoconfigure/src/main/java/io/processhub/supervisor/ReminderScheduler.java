@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +22,6 @@ import io.processhub.memory.NameLimit;
 import io.processhub.process.ProcessStart;
 import io.processhub.process.When;
 import io.processhub.state.DeclaredReminders;
-import io.processhub.state.OpenRequest;
-import io.processhub.state.OpenRequests;
 import io.processhub.state.Reminder;
 import io.processhub.state.Reminders;
 import io.processhub.supervisor.CellPhase.Phase;
@@ -56,13 +53,6 @@ final class ReminderScheduler implements Runnable {
 	private @Nullable Cancellable timer;
 
 	private long timerDueAt = Long.MAX_VALUE;
-
-	/**
-	 * The requests as they were last decoded from the reminders.
-	 */
-	private @Nullable OpenRequests requests;
-
-	private @Nullable String lastRequestId;
 
 	ReminderScheduler(Cell cell) {
 		this.cell = cell;
@@ -205,33 +195,8 @@ final class ReminderScheduler implements Runnable {
 	 * Replace or remove a reminder, and report the change to the persistence.
 	 */
 	void change(String name, @Nullable Reminder reminder) {
-		change(this.reminders.with(name, reminder));
-	}
-
-	private void change(Reminders changed) {
-		this.reminders = changed;
+		this.reminders = this.reminders.with(name, reminder);
 		this.cell.persistence().onRemindersChanged();
-	}
-
-	OpenRequests requests() {
-		this.requests = (this.requests != null) ? this.requests.withReminders(this.reminders)
-				: new OpenRequests(this.reminders);
-		return this.requests;
-	}
-
-	String nextRequestId(UUID random) {
-		return requests().nextId(random, this.lastRequestId);
-	}
-
-	void addRequest(OpenRequest request) {
-		this.requests = requests().add(request, this.lastRequestId);
-		this.lastRequestId = request.id();
-		change(this.requests.reminders());
-	}
-
-	void updateRequest(OpenRequest request, boolean open) {
-		this.requests = requests().update(request, open);
-		change(this.requests.reminders());
 	}
 
 	/**

@@ -15,9 +15,10 @@ import org.springframework.util.ClassUtils;
 
 import io.processhub.JournalEntry;
 import io.processhub.journal.EntryBuilder;
+import io.processhub.state.PendingMessage;
 import io.processhub.state.ProcessResult;
-import io.processhub.state.WaitingRequest;
 import io.processhub.store.NewMessage;
+import io.processhub.store.RequestChange;
 import io.processhub.supervisor.persistence.StoreCommits;
 
 /**
@@ -49,23 +50,26 @@ public final class ResultSlot {
 		}
 	}
 
-	public List<WaitingRequest> waiting() {
+	/**
+	 * Return the bodies of the requests that wait for the result.
+	 */
+	public List<byte[]> waiting() {
 		synchronized (this.cell) {
-			return WaitingRequest.allOf(this.cell.reminders());
+			return this.cell.persistence().requests().awaiting();
 		}
 	}
 
 	/**
-	 * Set the result, and replace the waiting requests with their replies.
+	 * Set the result, and send the replies to the waiting requests.
 	 * @return a stage that completes with whether the result is known to be committed
 	 */
 	public CompletionStage<Boolean> set(ProcessResult result, List<NewMessage> replies) {
 		synchronized (this.cell) {
-			waiting().forEach(this::remove);
 			this.cell.reminderScheduler().change(ProcessResult.REMINDER_NAME, result.toReminder());
 			replies.forEach(this.commits::include);
 			// A message change also keeps an outage copy from standing in for the commit
 			CompletionStage<Boolean> committed = this.commits.include(DurableDelivery.OWNERSHIP_CHECK).committed();
+			committed.thenAccept(this::onSettled);
 			HandlerJournal handler = HandlerJournal.of(this.cell);
 			if (handler != null) {
 				handler.add(toJournalEntry(handler, result), committed);
@@ -83,22 +87,22 @@ public final class ResultSlot {
 				: entry.content(() -> result.types().isEmpty() ? null : result.text().strip()).build();
 	}
 
-	void add(WaitingRequest request) {
-		synchronized (this.cell) {
-			List<WaitingRequest> waiting = waiting();
-			long length = request.body().length() + waiting.stream().mapToLong((each) -> each.body().length()).sum();
-			Assert.state(waiting.size() < MAX_WAITING && length <= MAX_WAITING_LENGTH, () -> this.cell.context.describe(
-					this.cell.id,
-					"at most %d requests of together %d MB can wait for its result; keep the ids of further processes in the state, and send them durable messages"
-						.formatted(MAX_WAITING, MAX_WAITING_LENGTH >> 20)));
-			this.cell.reminderScheduler().change(request.reminderName(), request.toReminder());
+	private void onSettled(boolean committed) {
+		if (committed) {
+			synchronized (this.cell) {
+				this.cell.persistence().requests().onResultCommitted();
+			}
 		}
 	}
 
-	void remove(WaitingRequest request) {
-		synchronized (this.cell) {
-			this.cell.reminderScheduler().change(request.reminderName(), null);
-		}
+	PendingMessage await(RequestChange.Accept request) {
+		List<byte[]> waiting = waiting();
+		long length = request.body().length + waiting.stream().mapToLong((body) -> body.length).sum();
+		Assert.state(waiting.size() < MAX_WAITING && length <= MAX_WAITING_LENGTH, () -> this.cell.context.describe(
+				this.cell.id,
+				"at most %d requests of together %d MB can wait for its result; keep the ids of further processes in the state, and send them durable messages"
+					.formatted(MAX_WAITING, MAX_WAITING_LENGTH >> 20)));
+		return this.commits.include(request);
 	}
 
 }

@@ -6,7 +6,6 @@
 package io.processhub.supervisor;
 
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -14,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
-import io.processhub.state.OpenRequest;
-import io.processhub.state.OpenRequests;
 import io.processhub.state.PendingMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MessageTransaction;
 import io.processhub.store.NewMessage;
+import io.processhub.store.RequestChange;
 import io.processhub.supervisor.handler.MessageHandlers;
+import io.processhub.supervisor.persistence.ProcessRequests;
 import io.processhub.supervisor.persistence.StoreCommits;
 import io.processhub.work.Worker;
 
@@ -151,31 +150,36 @@ public final class StoredSender {
 	}
 
 	/**
-	 * Choose the id of the next request.
-	 * @param random a random id
+	 * Check that the process may make another request.
 	 * @throws IllegalStateException if the process has too many open requests, in which
 	 * case all changes of the current message are discarded
 	 */
-	public String nextRequestId(UUID random) {
+	public void checkRequestCapacity() {
 		Cell cell = this.instance.cell();
 		synchronized (cell) {
-			if (!cell.reminderScheduler().requests().isFull()) {
-				return cell.reminderScheduler().nextRequestId(random);
+			if (cell.persistence().requests().size() < ProcessRequests.CAPACITY) {
+				return;
 			}
 		}
 		throw this.instance
 			.refuseMessage("a process can have %d open requests at most; make further requests as replies arrive"
-				.formatted(OpenRequests.CAPACITY));
+				.formatted(ProcessRequests.CAPACITY));
 	}
 
 	/**
-	 * Record a request as open, together with the next write of the state.
+	 * Cancel the open requests with a name together with the next write of the state.
+	 * @return a stage that completes with whether the cancellation is known to be
+	 * committed
 	 */
-	public void open(OpenRequest request) {
+	public CompletionStage<Boolean> cancelRequests(String name) {
 		Cell cell = this.instance.cell();
 		synchronized (cell) {
-			cell.reminderScheduler().addRequest(request);
+			cell.persistence()
+				.requests()
+				.idsOf(name)
+				.forEach((id) -> this.commits.include(new RequestChange.Cancel(id)));
 		}
+		return include(DurableDelivery.OWNERSHIP_CHECK);
 	}
 
 	/**

@@ -41,10 +41,12 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.QueueHead;
 import io.processhub.store.QueueRead;
 import io.processhub.store.Replacement;
-import io.processhub.store.RequestCancellation;
-import io.processhub.store.RequestKeys;
+import io.processhub.store.RequestChange;
+import io.processhub.store.RequestResolution;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
+import io.processhub.store.StoredRequest;
+import io.processhub.store.TakenRequests;
 
 /**
  * The durable messages of an {@link InMemoryProcessStore}. Code that needs the locks of
@@ -55,6 +57,8 @@ final class InMemoryMessageStore implements MessageStore {
 	private final Map<String, NavigableMap<Long, Entry>> hubs = new HashMap<>();
 
 	private final Map<String, Set<String>> pausedTasks = new HashMap<>();
+
+	private final InMemoryRequests requests = new InMemoryRequests();
 
 	private long lastId;
 
@@ -72,17 +76,20 @@ final class InMemoryMessageStore implements MessageStore {
 	synchronized void clear(String hub) {
 		this.hubs.remove(hub);
 		this.pausedTasks.remove(hub);
+		this.requests.clear(hub);
 	}
 
 	synchronized Runnable backUp(String hub) {
 		List<Entry> saved = entries(hub).values().stream().map(Entry::copy).toList();
 		Set<String> paused = Set.copyOf(this.pausedTasks.getOrDefault(hub, Set.of()));
+		Runnable restoreRequests = this.requests.backUp(hub);
 		long savedId = this.lastId;
 		return () -> {
 			synchronized (this) {
 				clear(hub);
 				saved.forEach((entry) -> entries(hub).put(entry.id, entry.copy()));
 				this.pausedTasks.put(hub, new HashSet<>(paused));
+				restoreRequests.run();
 				this.lastId = this.hubs.values()
 					.stream()
 					.filter((entries) -> !entries.isEmpty())
@@ -93,7 +100,8 @@ final class InMemoryMessageStore implements MessageStore {
 	}
 
 	synchronized boolean isEmpty(String hub) {
-		return entries(hub).isEmpty() && this.pausedTasks.getOrDefault(hub, Set.of()).isEmpty();
+		return entries(hub).isEmpty() && this.requests.isEmpty(hub)
+				&& this.pausedTasks.getOrDefault(hub, Set.of()).isEmpty();
 	}
 
 	@Override
@@ -103,9 +111,6 @@ final class InMemoryMessageStore implements MessageStore {
 			if (key == null || claimKey(hub, key, message)) {
 				Entry entry = new Entry(++this.lastId, ++this.lastStamp, message);
 				entries(hub).put(entry.id, entry);
-				Optional.ofNullable(message.cancelledKey())
-					.flatMap((timeout) -> findDelayed(hub, timeout))
-					.ifPresent((id) -> drop(hub, id));
 			}
 		}
 	}
@@ -172,18 +177,17 @@ final class InMemoryMessageStore implements MessageStore {
 		if (!this.processes.write(hub, commit.save())) {
 			return false;
 		}
-		for (MessageChange change : missing) {
-			if (change instanceof NewMessage entry && entry.isJournalEntry()) {
-				this.processes.journalStore().add(hub, entry);
-			}
-			else if (change instanceof NewMessage sent) {
-				add(hub, List.of(sent));
-			}
-			else {
-				remove(hub, List.of((HandledMessage) change));
-			}
-		}
+		missing.forEach((change) -> apply(hub, change));
 		return true;
+	}
+
+	private synchronized void apply(String hub, MessageChange change) {
+		switch (change) {
+			case NewMessage entry when entry.isJournalEntry() -> this.processes.journalStore().add(hub, entry);
+			case NewMessage sent -> add(hub, List.of(sent));
+			case HandledMessage handled -> remove(hub, List.of(handled));
+			case RequestChange request -> this.requests.apply(hub, request);
+		}
 	}
 
 	synchronized void checkRequired(String hub, List<MessageChange> changes) {
@@ -258,7 +262,7 @@ final class InMemoryMessageStore implements MessageStore {
 	}
 
 	synchronized boolean hasDue(String hub, Instant now) {
-		return due(hub, now).findAny().isPresent();
+		return due(hub, now).findAny().isPresent() || this.requests.hasDue(hub, now);
 	}
 
 	@Override
@@ -424,46 +428,76 @@ final class InMemoryMessageStore implements MessageStore {
 	}
 
 	@Override
-	public synchronized Set<Long> beginRequests(String hub, Collection<Long> ids) {
-		List<RequestCancellation> cancellations = find(hub, MessageStatus.WAITING,
-				RequestCancellation.RECIPIENT::equals)
-			.map((entry) -> RequestCancellation.of(entry.id, entry.message.body()))
-			.toList();
+	public synchronized Set<Long> beginRequests(String hub, Map<Long, String> requestIds) {
 		Set<Long> admitted = new HashSet<>();
-		for (long id : ids) {
+		requestIds.forEach((id, requestId) -> {
 			Entry entry = entries(hub).get(id);
-			if (entry != null && entry.status == MessageStatus.WAITING && RequestKeys.matches(entry.message.key())
-					&& cancellations.stream().noneMatch((each) -> each.covers(id, entry.message.key()))) {
-				entry.setKey(RequestKeys.toBegun(Objects.requireNonNull(entry.message.key()), id));
+			if (entry != null && entry.status == MessageStatus.WAITING && requestId.equals(entry.message.requestId())
+					&& this.requests.begin(hub, requestId)) {
 				admitted.add(id);
 			}
-		}
+		});
 		return admitted;
 	}
 
 	@Override
-	public synchronized Set<Long> cancelRequests(String hub, List<RequestCancellation> cancellations,
-			BiFunction<RequestCancellation, StoredMessage, Optional<NewMessage>> outcomes) {
-		Set<Long> completed = new LinkedHashSet<>();
-		for (RequestCancellation cancellation : cancellations) {
-			for (Entry entry : List.copyOf(entries(hub).values())) {
-				if (cancellation.covers(entry.id, entry.message.key())) {
-					add(hub, outcomes.apply(cancellation, entry.stored()).stream().toList());
-					drop(hub, entry.id);
-					completed.add(entry.id);
-				}
-			}
-			drop(hub, cancellation.id());
+	public synchronized Slice<RequestResolution> resolveRequests(String hub, Instant now, int limit,
+			BiFunction<StoredRequest, List<StoredMessage>, RequestResolution> resolver) {
+		Map<String, List<Entry>> messages = this.requests.hasDue(hub, now) ? byRequest(hub) : Map.of();
+		Slice<RequestResolution> resolved = this.requests.resolve(hub, now, limit, (request) -> resolver.apply(request,
+				messages.getOrDefault(request.id(), List.of()).stream().map(Entry::stored).toList()));
+		for (RequestResolution resolution : resolved.items()) {
+			remove(hub, Stream.ofNullable(resolution.removed()).toList());
+			add(hub, resolution.added());
 		}
-		return completed;
+		return resolved;
 	}
 
-	synchronized void onProcessRemoved(String hub, String processId, Instant now) {
-		String prefix = RequestKeys.prefixOf(processId);
-		RequestCancellation all = new RequestCancellation(Long.MAX_VALUE, prefix);
-		if (entries(hub).values().stream().anyMatch((entry) -> all.covers(entry.id, entry.message.key()))) {
-			add(hub, List.of(RequestCancellation.toMessage(prefix, Long.toString(this.lastId), now)));
-		}
+	private Map<String, List<Entry>> byRequest(String hub) {
+		return entries(hub).values()
+			.stream()
+			.filter((entry) -> entry.status != null && entry.message.requestId() != null)
+			.collect(Collectors.groupingBy((entry) -> Objects.requireNonNull(entry.message.requestId())));
+	}
+
+	@Override
+	public synchronized void markHandlerLost(String hub, String requestId) {
+		this.requests.markHandlerLost(hub, requestId);
+	}
+
+	@Override
+	public synchronized List<StoredRequest> listRequests(String hub, String requester, int limit) {
+		return this.requests.list(hub, requester).limit(limit).toList();
+	}
+
+	@Override
+	public synchronized int countRequests(String hub, String requester) {
+		return (int) this.requests.list(hub, requester).count();
+	}
+
+	@Override
+	public synchronized Map<String, List<MessageInfo>> listRequestMessages(String hub, Collection<String> requestIds) {
+		Map<String, List<Entry>> all = byRequest(hub);
+		return requestIds.stream()
+			.filter(all::containsKey)
+			.collect(Collectors.toMap(Function.identity(),
+					(id) -> all.getOrDefault(id, List.of())
+						.stream()
+						.map((entry) -> entry.info(Objects.requireNonNull(entry.status)))
+						.toList()));
+	}
+
+	@Override
+	public synchronized Set<String> findWithRequests(String hub, Collection<String> processIds) {
+		return processIds.stream().filter((id) -> !takeRequests(hub, id).isEmpty()).collect(Collectors.toSet());
+	}
+
+	synchronized TakenRequests takeRequests(String hub, String processId) {
+		return this.requests.take(hub, processId);
+	}
+
+	synchronized void onProcessRemoved(String hub, String processId) {
+		this.requests.onProcessRemoved(hub, processId);
 	}
 
 	@Override
@@ -627,7 +661,8 @@ final class InMemoryMessageStore implements MessageStore {
 
 		void setKey(@Nullable String key) {
 			NewMessage old = this.message;
-			this.message = new NewMessage(old.processId(), key, old.name(), old.body(), old.sentAt(), old.dueAt());
+			this.message = new NewMessage(old.processId(), key, old.name(), old.body(), old.sentAt(), old.dueAt(),
+					old.requestId());
 		}
 
 		StoredMessage stored() {

@@ -37,6 +37,7 @@ import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
+import io.processhub.store.TakenRequests;
 
 /**
  * In-memory {@link ProcessStore} for tests, in which the state of processes survives the
@@ -171,7 +172,8 @@ public class InMemoryProcessStore implements ProcessStore {
 				entry.revision = copy.takenUnder(entry.epoch).revision();
 			}
 			boolean removed = entry.removed || (!taken && entry.ended.contains(request.incarnation()));
-			states.add(new TakeResult(entry.epoch, removed, taken ? entry.state : null, created));
+			states.add(new TakeResult(entry.epoch, removed, taken ? entry.state : null, created,
+					(taken && !created) ? messageStore().takeRequests(hub, request.id()) : TakenRequests.NONE));
 		}
 		return states;
 	}
@@ -255,11 +257,12 @@ public class InMemoryProcessStore implements ProcessStore {
 				entry.state = StoredState.NONE;
 				entry.spec = new byte[0];
 				if (this.messages != null) {
-					this.messages.onProcessRemoved(hub, request.id(), now());
+					this.messages.onProcessRemoved(hub, request.id());
 				}
 			}
 			else if (request.epoch() == entry.epoch) {
 				entries(hub).remove(request.id());
+				messageStore().onProcessRemoved(hub, request.id());
 			}
 		});
 	}

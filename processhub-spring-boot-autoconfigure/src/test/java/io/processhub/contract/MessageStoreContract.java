@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -21,8 +20,6 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
@@ -36,8 +33,6 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.QueueRead;
 import io.processhub.store.RemoveRequest;
-import io.processhub.store.RequestCancellation;
-import io.processhub.store.RequestKeys;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateCommit.Change;
@@ -56,7 +51,7 @@ import static org.assertj.core.api.Assertions.tuple;
  * What a {@link ProcessStore} must do that also has durable messages and lists its
  * processes. Extend this class to test your own.
  */
-public abstract class MessageStoreContract extends ProcessStoreContract {
+public abstract class MessageStoreContract extends RequestStoreContract {
 
 	private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
@@ -121,57 +116,6 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 			.toList();
 		ids.forEach((id) -> messages().fail(this.hub, id, 1, "error", null));
 		return ids;
-	}
-
-	@Test
-	void cancellationRefusesAndReplacesOnlyEarlierRequests() {
-		MessageStore store = messages();
-		String prefix = RequestKeys.prefixOf("requester", "step");
-		add(keyed(prefix + "x", "begun"), keyed(prefix + "y", "waiting"));
-		List<Long> earlier = waiting("a").stream().map(StoredMessage::id).toList();
-		assertThat(store.beginRequests(this.hub, earlier.subList(0, 1))).containsExactly(earlier.get(0));
-		add(RequestCancellation.toMessage(prefix, "1", NOW),
-				keyed(RequestKeys.toBegun(prefix + "z", earlier.get(0)) + ":result", "placeholder"));
-		add(IntStream.range(0, 260).mapToObj((i) -> keyed(prefix + i, "later")).toArray(NewMessage[]::new));
-		assertThat(store.beginRequests(this.hub, earlier)).isEmpty();
-		assertThat(store.beginRequests(this.hub, List.of(waiting("a").get(3).id()))).hasSize(1);
-		store.fail(this.hub, earlier.get(0), 1, "failed", NOW);
-		assertThat(applyCancellations(store)).isEqualTo(3);
-		assertThat(texts(waiting("requester"))).containsExactlyInAnyOrder("[begun] true", "[waiting] false",
-				"[placeholder] true");
-		add(RequestCancellation.toMessage(prefix, "2", NOW));
-		assertThat(applyCancellations(store)).isEqualTo(260);
-	}
-
-	@Test
-	void removalOfAProcessCancelsItsRequests() {
-		MessageStore store = messages();
-		for (String id : List.of("running", "passivated", "expired", "successor")) {
-			takeUnder(10, id);
-			add(keyed(RequestKeys.prefixOf(id, "step") + "x", id));
-		}
-		store().remove(this.hub,
-				List.of(new RemoveRequest("running", 1, 0, 0), new RemoveRequest("successor", 2, 0, 0)));
-		store().sleep(this.hub, List.of(new SleepRequest("passivated", 10, null)));
-		store().removeAsleep(this.hub, List.of("passivated", "successor"));
-		store().removeIf(this.hub, List.of("expired"), (process, passivated) -> true);
-		assertThat(store.beginRequests(this.hub, waiting("a").stream().map(StoredMessage::id).toList())).hasSize(1);
-		applyCancellations(store);
-		assertThat(texts(waiting("a"))).containsExactly("successor");
-	}
-
-	private int applyCancellations(MessageStore store) {
-		List<RequestCancellation> cancellations = waiting(RequestCancellation.RECIPIENT).stream()
-			.map((message) -> RequestCancellation.of(message.id(), message.body()))
-			.toList();
-		return cancellations.isEmpty() ? 0
-				: store
-					.cancelRequests(this.hub, cancellations,
-							(cancellation,
-									request) -> Optional.of(message("requester",
-											texts(List.of(request)) + " "
-													+ RequestKeys.hasBegun(Objects.requireNonNull(request.key())))))
-					.size() + applyCancellations(store);
 	}
 
 	@Test
@@ -398,7 +342,7 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 				new Change(1, HandledMessage.ofKey(stored.id(), "cancelled")))));
 		workflows.fail(this.hub, lost, 1, "error", null);
 		workflows.replaceWithDeadLetter(this.hub, lost, message("b", "dead"), 1, "error");
-		assertThat(workflows.beginRequests(this.hub, List.of(stored.id()))).isEmpty();
+		assertThat(workflows.beginRequests(this.hub, Map.of(stored.id(), "lost"))).isEmpty();
 		assertThat(texts(waiting("a"))).containsExactly("new", "old");
 		assertThat(waiting("b")).isEmpty();
 		workflows.fail(this.hub, waiting("a").get(1), 1, "error", null);
@@ -499,28 +443,6 @@ public abstract class MessageStoreContract extends ProcessStoreContract {
 		assertThat(workflows.cancel(this.hub, "k")).isFalse();
 		add(keyed("k", "2"));
 		assertThat(texts(waiting("a"))).containsExactly("2");
-	}
-
-	@ParameterizedTest
-	@ValueSource(ints = { 0, 1 })
-	void outcomeCancelsItsTimeoutUnlessTheTimeoutIsWaiting(int secondsOverdue) {
-		MessageStore workflows = messages();
-		takeUnder(10, "a");
-		Stream.of("1", "2", "3")
-			.forEach((id) -> add(new NewMessage("a", NewMessage.TIMEOUT_KEY_PREFIX + id, "Text", bytes("timeout " + id),
-					NOW, NOW.minusSeconds(secondsOverdue))));
-		add(keyed(NewMessage.TIMEOUT_KEY_PREFIX + "4", "timeout 4"));
-		workflows.save(this.hub,
-				List.of(commit(10, 1, new Change(1, keyed(NewMessage.OUTCOME_KEY_PREFIX + "1", "reply 1")))));
-		for (String id : List.of("2", "4", "2")) {
-			add(message("b", "request"));
-			workflows.complete(this.hub,
-					List.of(new CompletedMessage(new HandledMessage(waiting("b").get(0).id(), null),
-							keyed(NewMessage.OUTCOME_KEY_PREFIX + id, "reply " + id), "b", 0)));
-		}
-		workflows.release(this.hub, NOW, 10);
-		assertThat(texts(waiting("a"))).containsExactly("timeout 3", "timeout 4", "reply 1", "reply 2", "reply 4");
-		assertThat(waiting("b")).isEmpty();
 	}
 
 	@Test

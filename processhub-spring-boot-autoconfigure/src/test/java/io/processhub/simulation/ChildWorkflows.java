@@ -19,21 +19,17 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
-import io.processhub.MessageStatus;
 import io.processhub.SendOptions;
 import io.processhub.StopOptions;
 import io.processhub.annotation.OnFailure;
 import io.processhub.annotation.OnMessage;
 import io.processhub.annotation.OnReply;
-import io.processhub.engine.messages.ParkedRequests;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.RequestFailure;
 import io.processhub.process.RequestOptions;
-import io.processhub.state.OpenRequests;
 import io.processhub.state.ProcessResult;
 import io.processhub.state.Reminders;
 import io.processhub.state.SnapshotFormat;
-import io.processhub.store.MessageStore;
 
 /**
  * A workload of parents that complete with the result of their child, and of callers that
@@ -65,9 +61,6 @@ final class ChildWorkflows {
 	}
 
 	void act(SimulatedMember member, RandomStream random) {
-		if (this.childByParent.isEmpty()) {
-			advanceChecks();
-		}
 		String parent = TYPE + "-parent-" + this.childByParent.size();
 		String child = TYPE + "-child-" + this.childByParent.size() / 2;
 		this.childByParent.put(parent, child);
@@ -85,24 +78,11 @@ final class ChildWorkflows {
 		}
 	}
 
-	/**
-	 * Make the parked requests due every few seconds, because a run ends before their
-	 * first regular check.
-	 */
-	private void advanceChecks() {
-		MessageStore messages = this.cluster.store().reliableMessages();
-		messages.listAfter(HUB, MessageStatus.DELAYED, "", Integer.MAX_VALUE)
-			.stream()
-			.filter((message) -> ParkedRequests.isQueue(message.processId()))
-			.forEach((message) -> messages.repeat(HUB, message.id()));
-		this.cluster.world()
-			.at(this.cluster.world().random(Concern.WORKLOAD).between(3_000_000, 6_000_000), this::advanceChecks);
-	}
-
 	void check() {
 		this.childByParent.forEach((parent, child) -> {
 			String result = committedResult(parent);
-			require(new OpenRequests(reminders(parent)).count() == 0, parent + " still waits for " + child);
+			require(this.cluster.store().reliableMessages().countRequests(HUB, parent) == 0,
+					parent + " still waits for " + child);
 			require(result == null || this.stopped.contains(child) || result.equals(committedResult(child)),
 					"%s got %s, which is not the result of %s".formatted(parent, result, child));
 		});

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
-import io.processhub.state.OpenRequests;
-import io.processhub.state.SnapshotFormat;
+import io.processhub.store.StoredRequest;
 import io.processhub.store.StoredState;
 
 /**
@@ -87,7 +86,8 @@ final class OutcomeCheck {
 	}
 
 	/**
-	 * Return a violation as long as the store has messages to deliver.
+	 * Return a violation as long as the store has messages to deliver, or requests to
+	 * resolve.
 	 */
 	@Nullable Violation problem() {
 		if (!this.cluster.plan().hasWorkflows()) {
@@ -98,7 +98,9 @@ final class OutcomeCheck {
 			.stream()
 			.filter((each) -> each.status() != MessageStatus.FAILED)
 			.toList();
-		return left.isEmpty() ? null : new Violation("D11", "messages are left: " + left);
+		List<StoredRequest> pending = this.cluster.store().somePendingRequests();
+		return (left.isEmpty() && pending.isEmpty()) ? null
+				: new Violation("D11", "messages or requests are left: " + left + " " + pending);
 	}
 
 	/**
@@ -117,9 +119,9 @@ final class OutcomeCheck {
 		Set<Step> uncommitted = new LinkedHashSet<>(this.executions.keySet());
 		for (int i = 0; i < Workflows.REQUESTERS; i++) {
 			String id = Requester.TYPE + "-" + i;
-			checkRequester(store.state(HUB, id), true, applied).forEach(uncommitted::remove);
+			checkRequester(id, store.state(HUB, id), true, applied).forEach(uncommitted::remove);
 			store.removedStates(id)
-				.forEach((state) -> checkRequester(state, false, applied).forEach(uncommitted::remove));
+				.forEach((state) -> checkRequester(id, state, false, applied).forEach(uncommitted::remove));
 		}
 		uncommitted.forEach(
 				(step) -> require(isExempt(step), () -> step + " was handled, but is in no state of its requester"));
@@ -137,7 +139,7 @@ final class OutcomeCheck {
 		require(this.deadLetters.add(step), () -> "two dead letters for " + step);
 	}
 
-	private List<Step> checkRequester(StoredState state, boolean living, Set<Integer> applied) {
+	private List<Step> checkRequester(String id, StoredState state, boolean living, Set<Integer> applied) {
 		Requester.Journal journal = read(state, Requester.Journal.class, Requester.Journal.EMPTY);
 		int mayBeOpen = 0;
 		for (Step step : journal.steps()) {
@@ -164,8 +166,9 @@ final class OutcomeCheck {
 				mayBeOpen++;
 			}
 		}
-		OpenRequests open = new OpenRequests(SnapshotFormat.fromColumns(state).reminders());
-		require(!living || open.count() <= mayBeOpen, () -> "requests are still open: " + open.summary());
+		List<StoredRequest> open = living
+				? this.cluster.store().reliableMessages().listRequests(HUB, id, Integer.MAX_VALUE) : List.of();
+		require(open.size() <= mayBeOpen, () -> "requests are still open: " + open);
 		return journal.steps();
 	}
 

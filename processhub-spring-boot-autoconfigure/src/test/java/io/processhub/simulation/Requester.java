@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 import io.processhub.annotation.OnFailure;
 import io.processhub.annotation.OnMessage;
@@ -28,10 +27,6 @@ import io.processhub.process.RequestFailure;
 final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecycle {
 
 	static final String TYPE = "requester";
-
-	private static final int FILLERS = 32;
-
-	private static final int MAX_REMINDERS = 1000;
 
 	private final List<Step> steps = new ArrayList<>();
 
@@ -61,27 +56,10 @@ final class Requester implements HandoverAware<Requester.Journal>, ProcessLifecy
 
 	@OnMessage
 	void order(Integer count, ProcessContext context) {
-		boolean fanOut = context.id().endsWith("-0");
-		for (int i = 0; fanOut && i < FILLERS; i++) {
-			context.request(Responder.TYPE + "-0", "filler");
-		}
 		for (int i = 0; i < count; i++) {
 			request(context);
 		}
-		if (fanOut && this.steps.size() == count) {
-			numberRequests(context);
-		}
 		finish(context);
-	}
-
-	/**
-	 * Displace the open requests from the reminders, so that the snapshots have only
-	 * their numbers. A real fan-out of that size would dominate the run.
-	 */
-	private void numberRequests(ProcessContext context) {
-		List<String> names = IntStream.range(FILLERS, MAX_REMINDERS).mapToObj(String::valueOf).toList();
-		names.forEach((name) -> context.remind(name, Duration.ofDays(1), 0));
-		names.forEach(context::cancelReminder);
 	}
 
 	@OnMessage

@@ -38,10 +38,6 @@ final class Responder implements HandoverAware<int[]> {
 	}
 
 	@OnMessage
-	void ignore(String filler) {
-	}
-
-	@OnMessage
 	@Redelivery(maxAttempts = Step.MAX_ATTEMPTS, noRetryFor = Step.DeclinedException.class)
 	CompletionStage<Integer> handle(Step step, ProcessContext context) {
 		SimulatedCluster cluster = this.member.cluster();

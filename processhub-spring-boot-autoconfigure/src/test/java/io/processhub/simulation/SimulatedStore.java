@@ -15,6 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
@@ -41,10 +44,12 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.QueueRead;
 import io.processhub.store.RemoveRequest;
+import io.processhub.store.RequestChange;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoredProcess;
+import io.processhub.store.StoredRequest;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
@@ -81,9 +86,11 @@ class SimulatedStore extends InMemoryProcessStore {
 	private final Map<String, List<StoredState>> removedStates = new HashMap<>();
 
 	/**
-	 * When the replies with a key were stored, by their bodies.
+	 * When the replies were stored, by request id.
 	 */
 	private final Map<String, Long> repliedAt = new HashMap<>();
+
+	private final Set<String> requesters = new TreeSet<>();
 
 	private final List<String> lostRunFailures = new ArrayList<>();
 
@@ -223,6 +230,17 @@ class SimulatedStore extends InMemoryProcessStore {
 	}
 
 	/**
+	 * Return the first few requests that have a due time or wait for a result.
+	 */
+	List<StoredRequest> somePendingRequests() {
+		return this.requesters.stream()
+			.flatMap((id) -> reliableMessages().listRequests(HUB, id, Integer.MAX_VALUE).stream())
+			.filter((request) -> request.dueAt() != null || request.status() == StoredRequest.Status.AWAITING_RESULT)
+			.limit(3)
+			.toList();
+	}
+
+	/**
 	 * Return the last state of each removed process with the given id.
 	 */
 	List<StoredState> removedStates(String id) {
@@ -238,7 +256,7 @@ class SimulatedStore extends InMemoryProcessStore {
 					return switch (method.getName()) {
 						case "transaction" -> null;
 						case "prepareReplacement" -> request.get();
-						case "beginRequests" -> maybe(() -> beginRequests(listOf(Long.class, arguments[1])));
+						case "beginRequests" -> maybe(() -> beginRequests(attemptsOf(arguments[1])));
 						case "add" -> addMaybe(request);
 						case "save" -> withReads(arguments, () -> commit(listOf(StateCommit.class, arguments[1])));
 						case "complete" ->
@@ -264,8 +282,14 @@ class SimulatedStore extends InMemoryProcessStore {
 				});
 	}
 
-	Set<Long> beginRequests(List<Long> ids) {
+	Set<Long> beginRequests(Map<Long, String> ids) {
 		return reliableMessages().beginRequests(HUB, ids);
+	}
+
+	private static Map<Long, String> attemptsOf(Object map) {
+		Map<Long, String> attempts = new TreeMap<>();
+		((Map<?, ?>) map).forEach((id, requestId) -> attempts.put((Long) id, (String) requestId));
+		return attempts;
 	}
 
 	private Object addMaybe(Supplier<Object> request) {
@@ -322,12 +346,15 @@ class SimulatedStore extends InMemoryProcessStore {
 	}
 
 	private void onStored(@Nullable MessageChange change) {
+		if (change instanceof RequestChange.Open request) {
+			this.requesters.add(request.requester());
+		}
 		String body = (change instanceof NewMessage message) ? new String(message.body(), StandardCharsets.UTF_8) : "";
 		if (body.contains(LostRunsException.class.getName())) {
 			this.lostRunFailures.add(body);
 		}
-		if (change instanceof NewMessage message && message.key() != null && message.name().endsWith("(reply)")) {
-			this.repliedAt.putIfAbsent(body, this.world.millis());
+		if (change instanceof NewMessage message && message.name().endsWith("(reply)")) {
+			this.repliedAt.putIfAbsent(message.requestId(), this.world.millis());
 		}
 	}
 
@@ -336,16 +363,11 @@ class SimulatedStore extends InMemoryProcessStore {
 	}
 
 	/**
-	 * Return when the reply to a request with a timeout was stored, or
-	 * {@code Long.MAX_VALUE} if there is none.
+	 * Return when the reply to a request was stored, or {@code Long.MAX_VALUE} if there
+	 * is none.
 	 */
-	long repliedAt(@Nullable String idempotencyKey) {
-		return this.repliedAt.entrySet()
-			.stream()
-			.filter((reply) -> idempotencyKey != null && reply.getKey().contains(idempotencyKey))
-			.mapToLong(Map.Entry::getValue)
-			.min()
-			.orElse(Long.MAX_VALUE);
+	long repliedAt(@Nullable String requestId) {
+		return this.repliedAt.getOrDefault(requestId, Long.MAX_VALUE);
 	}
 
 	List<Boolean> commit(List<StateCommit> commits) {

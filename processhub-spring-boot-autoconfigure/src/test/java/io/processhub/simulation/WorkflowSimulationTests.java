@@ -6,6 +6,7 @@
 package io.processhub.simulation;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -19,8 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
-import io.processhub.store.RequestCancellation;
 import io.processhub.store.StateCommit;
+import io.processhub.store.TakeRequest;
+import io.processhub.store.TakeResult;
+import io.processhub.store.TakenRequests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -78,19 +81,17 @@ class WorkflowSimulationTests {
 	void admissionThatIgnoresCancellationsIsFound() {
 		assertAdmissionBugIsFound("began after its cancellation", (store, ids) -> {
 			store.beginRequests("sim", ids);
-			return store.findExisting("sim", ids);
+			return store.findExisting("sim", ids.keySet());
 		});
 	}
 
 	@Test
 	void admissionThatIsNotRecordedIsFound() {
-		assertAdmissionBugIsFound("reported as not run",
-				(store, ids) -> store.readAfter("sim", RequestCancellation.RECIPIENT, 0, 1).items().isEmpty()
-						? store.findExisting("sim", ids) : Set.of());
+		assertAdmissionBugIsFound("reported as not run", (store, ids) -> store.findExisting("sim", ids.keySet()));
 	}
 
 	private static void assertAdmissionBugIsFound(String symptom,
-			BiFunction<MessageStore, List<Long>, Set<Long>> admission) {
+			BiFunction<MessageStore, Map<Long, String>, Set<Long>> admission) {
 		SimulationPlan plan = new CancellationsPlan() {
 
 			@Override
@@ -98,7 +99,7 @@ class WorkflowSimulationTests {
 				return new SimulatedStore(world) {
 
 					@Override
-					Set<Long> beginRequests(List<Long> ids) {
+					Set<Long> beginRequests(Map<Long, String> ids) {
 						return admission.apply(reliableMessages(), ids);
 					}
 
@@ -109,6 +110,29 @@ class WorkflowSimulationTests {
 		assertThat(IntStream.range(0, 60)
 			.anyMatch((seed) -> String.valueOf(SimulationRun.of(plan.course(seed), plan).failure()).contains(symptom)))
 			.as(symptom)
+			.isTrue();
+	}
+
+	@Test
+	void takeThatOmitsTheRequestsIsFound() {
+		SimulationPlan plan = new WorkflowsPlan() {
+			@Override
+			SimulatedStore store(SimulatedWorld world) {
+				return new SimulatedStore(world) {
+
+					@Override
+					public List<TakeResult> take(String hub, List<TakeRequest> requests) {
+						return super.take(hub, requests).stream()
+							.map((result) -> result.withRequests(TakenRequests.NONE))
+							.toList();
+					}
+
+				};
+			}
+
+		};
+		assertThat(IntStream.range(0, 10)
+			.anyMatch((seed) -> String.valueOf(SimulationRun.of(plan.course(seed), plan).failure()).contains("D11")))
 			.isTrue();
 	}
 

@@ -7,22 +7,18 @@ package io.processhub.workflow;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 
 import io.processhub.StopOptions;
 import io.processhub.process.RequestOptions;
-import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ProcessStore;
-import io.processhub.test.TestHubNode;
 import io.processhub.workflow.Clerk.Declined;
 import io.processhub.workflow.Clerk.Receipt;
 import io.processhub.workflow.Clerk.Work;
@@ -54,11 +50,11 @@ class ChildWorkflowTests extends AbstractWorkflowTests {
 	}
 
 	@Test
-	void completeChildHandlesTheRequestAndRepliesWithItsResult() {
+	void completeChildRepliesWithItsResultWithoutHandlingTheRequest() {
 		complete();
 		requestResult(REQUESTER);
 		assertEnded("ask", "reply done");
-		assertThat(log(CHILD)).containsExactly("ask", "a");
+		assertThat(log(CHILD)).containsExactly("ask");
 	}
 
 	@Test
@@ -90,7 +86,7 @@ class ChildWorkflowTests extends AbstractWorkflowTests {
 		this.steps.on("a", throwing(new Declined()));
 		requestResult(REQUESTER);
 		assertEnded("ask", "declined a");
-		assertThat(reminders(CHILD)).isEmpty();
+		assertThat(this.store.messages().findWithRequests(this.hub.hubId(), List.of(CHILD))).isEmpty();
 	}
 
 	@Test
@@ -132,10 +128,12 @@ class ChildWorkflowTests extends AbstractWorkflowTests {
 	}
 
 	@Test
-	void expiryOfTheChildIsAFailure() {
+	void childDoesNotExpireWhileAParentWaits() {
 		requestResult(REQUESTER);
 		this.time.advance(Duration.ofDays(91));
-		assertEnded("ask", "unknown a");
+		complete();
+		assertEnded("ask", "reply done");
+		assertThat(log(CHILD)).containsExactly("a", "ask");
 	}
 
 	@Test
@@ -144,28 +142,8 @@ class ChildWorkflowTests extends AbstractWorkflowTests {
 		advance(120);
 		this.store.removeAsleep(this.hub.hubId(), List.of(CHILD));
 		complete();
-		advance(200);
-		assertEnded("ask", "unknown a");
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void unannouncedDeletionIsFoundWhenANodeCrashesOrStarts(boolean crashes) {
-		TestHubNode second = this.tester.startNode("second");
-		requestResult(REQUESTER);
-		ask("stored-other", (context) -> IntStream.range(0, crashes ? 101 : 1)
-			.forEach((i) -> context.request("listed-alive", new Work("b"), UNTIL_COMPLETE)));
-		advance(120);
-		this.store.removeAsleep(this.hub.hubId(), List.of(CHILD));
-		if (crashes) {
-			second.kill();
-		}
-		else {
-			this.tester.startNode("third");
-		}
 		advance(2);
-		assertThat(log(REQUESTER)).containsExactly("ask", "unknown a");
-		assertThat(log("stored-other")).containsExactly("ask");
+		assertEnded("ask", "unknown a");
 	}
 
 	@Test
@@ -228,12 +206,8 @@ class ChildWorkflowTests extends AbstractWorkflowTests {
 
 	private void assertEnded(String... entries) {
 		assertThat(messages()).isEmpty();
-		assertThat(reminders(REQUESTER)).isEmpty();
+		assertThat(this.store.messages().countRequests(this.hub.hubId(), REQUESTER)).isZero();
 		assertThat(log(REQUESTER)).containsExactly(entries);
-	}
-
-	private Set<String> reminders(String id) {
-		return SnapshotFormat.fromColumns(this.store.state(this.hub.hubId(), id)).reminders().byName().keySet();
 	}
 
 }

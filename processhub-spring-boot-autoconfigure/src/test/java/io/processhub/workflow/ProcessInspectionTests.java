@@ -22,10 +22,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.processhub.HubNode;
-import io.processhub.MessageInfo;
 import io.processhub.ProcessInfo;
 import io.processhub.core.ProcessHubs;
-import io.processhub.diagnostics.Backlog;
 import io.processhub.diagnostics.DeadLetterFilter;
 import io.processhub.diagnostics.DeadLetterSummary;
 import io.processhub.diagnostics.HubDiagnostics;
@@ -33,7 +31,6 @@ import io.processhub.diagnostics.MessageReport;
 import io.processhub.diagnostics.ProcessInspection;
 import io.processhub.diagnostics.ProcessJson;
 import io.processhub.diagnostics.ProcessReport;
-import io.processhub.diagnostics.StatusWords;
 import io.processhub.process.RequestOptions;
 import io.processhub.workflow.Clerk.Receipt;
 import io.processhub.workflow.Clerk.Work;
@@ -117,24 +114,15 @@ class ProcessInspectionTests extends AbstractWorkflowTests {
 	}
 
 	@Test
-	void requestToAChildWaitsForItsResult() {
-		ask(REQUESTER,
-				(context) -> context.request("stored-child", new Work("a"), RequestOptions.named("a").untilComplete()));
-		assertThat(message()).doesNotContainKey("dueAt");
-		assertThat(message().get("reason")).asString().contains("'stored-child'", "not completed");
-	}
-
-	@Test
-	void requestThatHasWaitedLongForAChildIsNotReportedAsRetrying() {
-		ask(REQUESTER,
-				(context) -> context.request("stored-child", new Work("a"), RequestOptions.named("a").untilComplete()));
-		advance(400);
-		MessageInfo parked = messages().get(0);
-		assertThat(parked.attempts()).as("periodic checks").isOne();
-		assertThat(Backlog.Key.of(parked)).isNull();
-		assertThat(StatusWords.listMessages(this.hub, "retrying", null, null, 10).join().items()).isEmpty();
-		assertThat(StatusWords.listMessages(this.hub, "delayed", null, null, 10).join().items())
-			.containsExactly(parked);
+	void requestToAChildWaitsForItsResultWithoutAMessage() {
+		ask(REQUESTER, (context) -> context.request("stored-child", new Work("a"),
+				RequestOptions.named("a").untilComplete().timeout(Duration.ofDays(1))));
+		assertThat(this.<Map<String, Object>>read(REQUESTER, "$.requests[0]"))
+			.contains(entry("status", "awaiting-result"), entry("requestName", "a"), entry("recipient", "stored-child"))
+			.containsKey("deadline")
+			.doesNotContainKey("message");
+		assertThat(this.<Integer>read(REQUESTER, "$.openRequests")).isOne();
+		assertThat(messages()).isEmpty();
 	}
 
 	@Test

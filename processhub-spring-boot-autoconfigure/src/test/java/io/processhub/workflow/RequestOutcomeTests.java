@@ -8,22 +8,26 @@ package io.processhub.workflow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.util.Assert;
 
 import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
 import io.processhub.ProcessSpec;
 import io.processhub.StopOptions;
-import io.processhub.state.OpenRequest;
-import io.processhub.state.OpenRequests;
+import io.processhub.process.RequestInfo;
+import io.processhub.process.RequestOptions;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
@@ -119,13 +123,13 @@ class RequestOutcomeTests extends AbstractWorkflowTests {
 		assertThat(messages()).extracting(MessageInfo::processId, MessageInfo::status, MessageInfo::attempts)
 			.containsExactly(tuple("stored-1", MessageStatus.FAILED, 2));
 		assertThat(messages().get(0).error()).contains("outer", "root");
-		assertThat(openRequests().count()).isOne();
+		assertThat(openRequests()).isOne();
 		this.hub.dropMessage(messages().get(0).id()).join();
 		assertEnded("ask");
 	}
 
 	@Test
-	void numberedRequestsHaveTheirOutcomesAfterPassivation() {
+	void requestsOfALargeFanOutHaveTheirOutcomesAfterPassivation() {
 		this.steps.on("declined", throwing(new Clerk.Declined()));
 		this.steps.once("reply retried", throwing(new IOException()));
 		ask(REQUESTER, (context) -> {
@@ -135,19 +139,81 @@ class RequestOutcomeTests extends AbstractWorkflowTests {
 			context.request("missing", new Work("retried"));
 		});
 		advance(100);
-		assertThat(openRequests().summary()).extracting(OpenRequest::name).containsExactly("1103 in a fan-out");
+		assertThat(openRequests()).isEqualTo(1103);
 		this.hub.start(ProcessSpec.of("missing", "plain")).join().orThrow();
 		advance(5);
 		assertThat(log(REQUESTER)).containsExactly("ask", "unknown late", "unknown declined", "reply late",
 				"reply retried");
-		assertThat(openRequests().count()).isEqualTo(1100);
+		assertThat(openRequests()).isEqualTo(1100);
 	}
 
 	@Test
-	void fanOutWithinTheLimitOfTheEarlierReleaseIsSavedInItsFormat() {
-		ask(REQUESTER, (context) -> IntStream.range(0, 1000).forEach((i) -> context.request("missing", "a")));
-		assertThat(openRequests().summary()).hasSize(1000).extracting(OpenRequest::recipient).containsOnly("missing");
-		assertThat(this.store.state(this.hub.hubId(), REQUESTER).version()).isOne();
+	void savedStateDoesNotGrowWithTheOpenRequests() {
+		ask(REQUESTER, (context) -> IntStream.range(0, 200).forEach((i) -> context.request("missing", "a")));
+		assertThat(openRequests()).isEqualTo(200);
+		assertThat(SnapshotFormat.write(this.store.state(this.hub.hubId(), REQUESTER))).hasSizeLessThan(100);
+	}
+
+	@Test
+	void reminderIsNotARequestWhateverItsName() {
+		ask(REQUESTER, (context) -> {
+			context.remind("processhub.request:x", Duration.ofSeconds(5), "reminded");
+			context.remind("processhub.requests", Duration.ofSeconds(6), "reminded");
+			assertThat(context.openRequests()).isZero();
+		});
+		advance(7);
+		assertEnded("ask", "reminded", "reminded");
+	}
+
+	@Test
+	void joinCountsOnlyTheRequestsWithItsNameAfterPassivation() {
+		List<Integer> counts = new CopyOnWriteArrayList<>();
+		this.steps.on("reply a", (run) -> counts.add(run.context().openRequests("label")));
+		ask(REQUESTER, (context) -> {
+			context.request("never", "mail");
+			context.request("never", "other", RequestOptions.named("other"));
+			context.request("missing", new Work("a"), RequestOptions.named("label"));
+			context.request("missing", new Work("a"), RequestOptions.named("label"));
+			counts.add(context.openRequests("label"));
+		});
+		advance(100);
+		assertThat(this.hub.lookup(REQUESTER)).isEmpty();
+		this.hub.start(ProcessSpec.of("missing", "plain")).join().orThrow();
+		advance(2);
+		assertThat(counts).containsExactly(2, 1, 0);
+	}
+
+	@Test
+	void rollbackRestoresTheNumberOfOpenRequests() {
+		List<Integer> counts = new CopyOnWriteArrayList<>();
+		this.steps.on("reply a", (run) -> {
+			counts.add(run.context().openRequests("step"));
+			run.context().request("never", "next", RequestOptions.named("step"));
+			Assert.state(counts.size() > 1, "On purpose");
+		});
+		ask(REQUESTER, (context) -> context.request("plain-1", new Work("a"), RequestOptions.named("step")));
+		ask(REQUESTER, (context) -> counts.add(context.openRequests("step")));
+		advance(30);
+		assertThat(counts).containsExactly(0, 1, 0);
+		assertThat(openRequests()).isOne();
+	}
+
+	@Test
+	void outcomeMethodSeesItsRequestAndTheTime() {
+		List<Object> seen = new CopyOnWriteArrayList<>();
+		Stream.of("reply a", "unknown b").forEach((step) -> this.steps.on(step, (run) -> {
+			RequestInfo request = run.context().currentRequest().orElseThrow();
+			seen.add(request.name() + " to " + request.recipient());
+		}));
+		ask(REQUESTER, (context) -> {
+			assertThat(context.currentRequest()).isEmpty();
+			context.request("plain-1", new Work("a"), RequestOptions.named("step"));
+			context.request("missing", new Work("b"), Duration.ofSeconds(5));
+		});
+		advance(7);
+		ask(REQUESTER, (context) -> seen.add(context.now()));
+		assertThat(seen).containsExactly("step to plain-1", "null to missing",
+				Instant.ofEpochMilli(this.time.currentTimeMillis()));
 	}
 
 	@Test
@@ -185,7 +251,7 @@ class RequestOutcomeTests extends AbstractWorkflowTests {
 		rows.add(this.hub.hubId(),
 				List.of(new NewMessage("missing", null, request.name(),
 						body.replace("\"failure\":true", "\"failure\":false").getBytes(StandardCharsets.UTF_8),
-						request.sentAt(), null)));
+						request.sentAt(), null, rows.listRequests(this.hub.hubId(), REQUESTER, 1).getFirst().id())));
 	}
 
 	private void redrive() {
@@ -196,11 +262,11 @@ class RequestOutcomeTests extends AbstractWorkflowTests {
 	private void assertEnded(String... log) {
 		assertThat(log(REQUESTER)).containsExactly(log);
 		assertThat(messages()).isEmpty();
-		assertThat(openRequests().count()).isZero();
+		assertThat(openRequests()).isZero();
 	}
 
-	private OpenRequests openRequests() {
-		return new OpenRequests(SnapshotFormat.fromColumns(this.store.state(this.hub.hubId(), REQUESTER)).reminders());
+	private int openRequests() {
+		return this.store.messages().countRequests(this.hub.hubId(), REQUESTER);
 	}
 
 }

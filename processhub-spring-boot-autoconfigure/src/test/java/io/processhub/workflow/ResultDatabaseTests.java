@@ -116,7 +116,7 @@ class ResultDatabaseTests {
 		}
 
 		@Test
-		void cancellationEndsAParkedRequest() {
+		void cancellationEndsARequestThatWaitsForTheResult() {
 			CompletableFuture<Receipt> parent = startChild("stored-cancelled");
 			this.steps.on("aborted a", (run) -> run.context().complete(new Receipt("cancelled")));
 			this.steps.on("cancel", (run) -> run.context().cancelRequest("child"));
@@ -146,7 +146,9 @@ class ResultDatabaseTests {
 			this.steps.once("a", (run) -> this.cluster.bean(Ledger.class).addInvalid(child));
 			this.steps.once("ask", (run) -> request(run.context(), child));
 			this.second.call("stored-parent-of-" + child, "ask").join();
-			awaitRecipients("processhub.awaited:" + child);
+			await().atMost(DatabaseCluster.TIMEOUT)
+				.until(() -> column("SELECT RECIPIENT FROM PROCESSHUB_REQUEST WHERE STATUS = 'AWAITING_RESULT'"),
+						List.of(child)::equals);
 			return result("stored-parent-of-" + child);
 		}
 
@@ -163,16 +165,15 @@ class ResultDatabaseTests {
 		}
 
 		@AfterEach
-		void noMessageIsLeft() {
-			awaitRecipients();
+		void noMessageOrRequestIsLeft() {
+			await().atMost(DatabaseCluster.TIMEOUT)
+				.until(() -> column(
+						"SELECT PROCESS_ID FROM PROCESSHUB_MESSAGE WHERE PHASE < 3 UNION ALL SELECT RECIPIENT FROM PROCESSHUB_REQUEST"),
+						List::isEmpty);
 		}
 
-		private void awaitRecipients(String... expected) {
-			await().atMost(DatabaseCluster.TIMEOUT)
-				.until(() -> this.cluster.database()
-					.jdbc()
-					.queryForList("SELECT PROCESS_ID FROM PROCESSHUB_MESSAGE WHERE PHASE < 3", String.class),
-						List.of(expected)::equals);
+		private List<String> column(String query) {
+			return this.cluster.database().jdbc().queryForList(query, String.class);
 		}
 
 	}

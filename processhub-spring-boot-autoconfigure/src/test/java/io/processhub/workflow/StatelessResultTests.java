@@ -18,7 +18,9 @@ import io.processhub.ProcessNotFoundException;
 import io.processhub.ProcessSpec;
 import io.processhub.annotation.HubProcess;
 import io.processhub.annotation.OnMessage;
+import io.processhub.annotation.OnReply;
 import io.processhub.process.ProcessContext;
+import io.processhub.process.RequestOptions;
 import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTest;
 import io.processhub.test.ProcessHubTester;
@@ -64,6 +66,16 @@ class StatelessResultTests {
 			.withCauseInstanceOf(ProcessNotFoundException.class);
 	}
 
+	@Test
+	void parentAndChildKeepTheirRowsWhileARequestIsOpen() {
+		this.hub.call("callback-parent", new Ask("callback-child")).join();
+		this.time.advance(Duration.ofMinutes(20));
+		assertThat(this.hub.contains("callback-parent") || this.hub.contains("callback-child")).isFalse();
+		this.hub.call("callback-child", "paid").join();
+		this.tester.awaitQuiet();
+		assertThat(this.hub.reference("callback-parent").result(String.class, Duration.ZERO).join()).isEqualTo("paid");
+	}
+
 	private CompletableFuture<String> startAndWait(String id) {
 		this.hub.start(ProcessSpec.of(id, "callback")).join().orThrow();
 		CompletableFuture<String> result = this.hub.reference(id).result(String.class, Duration.ofDays(1));
@@ -79,6 +91,23 @@ class StatelessResultTests {
 			context.complete(outcome);
 		}
 
+		@OnMessage
+		void ask(Ask ask, ProcessContext context) {
+			context.request(ask.child(), 1, RequestOptions.named("child").untilComplete());
+		}
+
+		@OnMessage
+		void begin(Integer request) {
+		}
+
+		@OnReply
+		void replied(Integer request, String outcome, ProcessContext context) {
+			context.complete(outcome);
+		}
+
+	}
+
+	record Ask(String child) {
 	}
 
 }

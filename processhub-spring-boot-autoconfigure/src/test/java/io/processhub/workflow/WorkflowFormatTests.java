@@ -33,6 +33,7 @@ import io.processhub.ProcessSpec;
 import io.processhub.SendOptions;
 import io.processhub.autoconfigure.LoopbackCluster;
 import io.processhub.autoconfigure.store.ProcessStoreAutoConfiguration;
+import io.processhub.testing.TestTables;
 import io.processhub.workflow.Clerk.Read;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -101,7 +102,12 @@ class WorkflowFormatTests {
 		application(this.url).run((context) -> {
 			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
 			context.getBean(Steps.class).on("cancel", (run) -> run.context().cancelRequest("step"));
-			(byName ? hub.call("stored-1", "cancel") : hub.repeatMessage(3)).join();
+			if (byName) {
+				hub.call("stored-1", "cancel").join();
+			}
+			else {
+				letDeadlinesPass();
+			}
 			await().atMost(Duration.ofMinutes(1))
 				.untilAsserted(() -> assertThat(hub.<List<String>>call("stored-1", new Read()).join())
 					.contains("prevented b", "aborted c"));
@@ -116,7 +122,11 @@ class WorkflowFormatTests {
 
 	@Test
 	void messageThatExceedsTheLimitOfRequestsLeavesNothingEvenIfItsHandlerCatchesTheException() {
-		execute("workflows-fan-out.sql");
+		TestTables.create(this.dataSource);
+		new JdbcTemplate(this.dataSource)
+			.update("""
+					INSERT INTO PROCESSHUB_REQUEST (REQUEST_ID, HUB_ID, REQUESTER, TYPE, RECIPIENT, STATUS, FAILURE_REPORTED, SENT_AT)
+					SELECT X, 'default', 'stored-1', 'Work', 'never', 'SENT', FALSE, 0 FROM SYSTEM_RANGE(4, 99999)""");
 		application(this.url).withPropertyValues("processhub.messages.retry.max-attempts=1").run((context) -> {
 			ProcessHubOperations hub = context.getBean(ProcessHubOperations.class);
 			context.getBean(Steps.class).on("exceed", (run) -> {
@@ -156,6 +166,11 @@ class WorkflowFormatTests {
 		});
 	}
 
+	private void letDeadlinesPass() {
+		new JdbcTemplate(this.dataSource)
+			.update("UPDATE PROCESSHUB_REQUEST SET DEADLINE = SIGN(DEADLINE), DUE_AT = 1 WHERE DUE_AT IS NOT NULL");
+	}
+
 	private void execute(String script) {
 		DatabasePopulatorUtils.execute(
 				new ResourceDatabasePopulator(new ClassPathResource("io/processhub/store/" + script)), this.dataSource);
@@ -176,6 +191,10 @@ class WorkflowFormatTests {
 					.items()
 					.forEach((message) -> hub.repeatMessage(message.id()).join());
 			}
+			letDeadlinesPass();
+			await().atMost(Duration.ofMinutes(1))
+				.until(() -> new JdbcTemplate(this.dataSource)
+					.queryForList("SELECT REQUEST_ID FROM PROCESSHUB_REQUEST WHERE DUE_AT = 1"), List::isEmpty);
 			hub.start(ProcessSpec.of("missing", "plain")).join().orThrow();
 			await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
 				assertThat(hub.<List<String>>call("stored-1", new Read()).join())

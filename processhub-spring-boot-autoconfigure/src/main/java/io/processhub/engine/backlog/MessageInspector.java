@@ -6,7 +6,6 @@
 package io.processhub.engine.backlog;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,8 +28,7 @@ import io.processhub.engine.messages.MessageOrigins;
 import io.processhub.engine.messages.MessageOrigins.Origin;
 import io.processhub.engine.messages.MessageOrigins.Role;
 import io.processhub.engine.messages.MessageTable;
-import io.processhub.engine.messages.ParkedRequests;
-import io.processhub.engine.support.HubContext;
+import io.processhub.store.StoredRequest;
 import io.processhub.supervisor.definition.TaskType;
 
 /**
@@ -38,48 +36,67 @@ import io.processhub.supervisor.definition.TaskType;
  */
 public final class MessageInspector {
 
-	static final List<MessageStatus> STORED_STATUSES = List.of(MessageStatus.WAITING, MessageStatus.DELAYED,
+	private static final List<MessageStatus> STORED_STATUSES = List.of(MessageStatus.WAITING, MessageStatus.DELAYED,
 			MessageStatus.FAILED);
 
 	private static final int MAX_LISTED = 20;
 
-	private static final Duration SEARCH_TIME = Duration.ofMillis(500);
-
-	private final HubContext context;
+	private static final int MAX_LISTED_REQUESTS = 1000;
 
 	private final MessageTable table;
 
 	private final MessageNotifier notifier;
 
-	public MessageInspector(HubContext context, MessageTable table, MessageNotifier notifier) {
-		this.context = context;
+	public MessageInspector(MessageTable table, MessageNotifier notifier) {
 		this.table = table;
 		this.notifier = notifier;
 	}
 
 	/**
-	 * Add the unhandled messages of a process, and the messages of its requests.
+	 * Add the unhandled messages of a process, and its open requests.
 	 */
 	public CompletionStage<ProcessReport.Stored> addMessages(String id, ProcessReport.Stored stored) {
 		return this.table.queryForCaller((store, hub) -> {
 			List<List<MessageInfo>> queues = STORED_STATUSES.stream()
 				.map((status) -> store.listOf(hub, status, id, 0, MAX_LISTED + 1))
 				.toList();
+			List<StoredRequest> requests = store.listRequests(hub, id, MAX_LISTED_REQUESTS);
 			return new ProcessReport.Stored(stored.info(), stored.result(), stored.reminders(),
-					locate(hub, id, stored.requests()),
+					summarize(hub, requests),
+					(requests.size() < MAX_LISTED_REQUESTS) ? requests.size() : store.countRequests(hub, id),
 					explain(hub, queues.stream().flatMap((queue) -> queue.stream().limit(MAX_LISTED)).toList()),
 					queues.stream().anyMatch((queue) -> queue.size() > MAX_LISTED));
 		});
 	}
 
-	private List<RequestSummary> locate(String hub, String id, List<RequestSummary> requests) {
-		long deadline = this.context.now() + SEARCH_TIME.toNanos();
-		Map<String, MessageInfo> found = new RequestSearch(this.table, hub, id, () -> this.context.now() - deadline < 0)
-			.run(requests.stream().filter((request) -> !request.id().isEmpty()).toList());
-		Map<@Nullable String, MessageReport> reports = new HashMap<>();
-		explain(hub, requests.stream().flatMap((request) -> Stream.ofNullable(found.get(request.id()))).toList())
-			.forEach((report) -> reports.put(report.requestId(), report));
-		return requests.stream().map((request) -> request.withMessage(reports.get(request.id()))).toList();
+	private List<RequestSummary> summarize(String hub, List<StoredRequest> requests) {
+		if (requests.isEmpty()) {
+			return List.of();
+		}
+		Map<String, List<MessageInfo>> found = this.table.store()
+			.listRequestMessages(hub, requests.stream().map(StoredRequest::id).toList());
+		List<MessageInfo> all = found.values().stream().flatMap(List::stream).toList();
+		Map<Long, Origin> origins = MessageOrigins.read(this.table, hub, all);
+		Set<String> paused = pausedTasks(hub, all);
+		return requests.stream().map((request) -> {
+			// The origin of a large message may not have been read
+			Origin assumed = new Origin(request.requester(), request.id(), request.recipient(), Role.REQUEST);
+			MessageReport message = found.getOrDefault(request.id(), List.of())
+				.stream()
+				.filter((row) -> origins.getOrDefault(row.id(), assumed).role() != Role.TIMEOUT)
+				.findFirst()
+				.map((row) -> explain(row, origins.getOrDefault(row.id(), assumed), paused))
+				.orElse(null);
+			Duration age = Duration.between(request.sentAt(), this.table.now());
+			return new RequestSummary(request, age.isNegative() ? Duration.ZERO : age, message);
+		}).toList();
+	}
+
+	private Set<String> pausedTasks(String hub, List<MessageInfo> messages) {
+		Set<String> tasks = messages.stream()
+			.flatMap((row) -> Stream.ofNullable(TaskType.nameOf(row.processId())))
+			.collect(Collectors.toSet());
+		return tasks.isEmpty() ? Set.of() : this.table.store().findPausedTasks(hub, tasks);
 	}
 
 	public CompletionStage<List<MessageReport>> explain(List<MessageInfo> messages) {
@@ -88,10 +105,7 @@ public final class MessageInspector {
 
 	private List<MessageReport> explain(String hub, List<MessageInfo> messages) {
 		Map<Long, Origin> origins = MessageOrigins.read(this.table, hub, messages);
-		Set<String> tasks = messages.stream()
-			.flatMap((row) -> Stream.ofNullable(TaskType.nameOf(row.processId())))
-			.collect(Collectors.toSet());
-		Set<String> paused = tasks.isEmpty() ? Set.of() : this.table.store().findPausedTasks(hub, tasks);
+		Set<String> paused = pausedTasks(hub, messages);
 		return messages.stream().map((row) -> {
 			Origin origin = origins.get(row.id());
 			return (origin != null) ? explain(row, origin, paused) : causeOf(row, paused).toReport(row, null);
@@ -99,21 +113,10 @@ public final class MessageInspector {
 	}
 
 	private MessageReport explain(MessageInfo row, Origin origin, Set<String> paused) {
-		if (ParkedRequests.isQueue(row.processId())) {
-			// The attempts and the due time of a parked request are only those of its
-			// periodic check
-			return new Cause(Status.WAITING,
-					"Process '%s' has handled the request, but has not completed yet".formatted(origin.recipient()))
-				.toReport(new MessageInfo(row.id(), row.processId(), row.name(), row.key(), row.status(), row.sentAt(),
-						null, 0, null), origin);
-		}
 		Cause cause = causeOf(row, paused);
 		if (origin.role() == Role.OUTCOME) {
 			cause = new Cause(cause.status(),
 					"The request has ended, but the requester has not handled its outcome. " + cause.reason());
-		}
-		else if (origin.role() == Role.TIMEOUT && cause.status() == Status.DELAYED) {
-			cause = new Cause(Status.DELAYED, "The request times out unless its reply arrives first");
 		}
 		else if (origin.role() == Role.WATCHDOG
 				&& (cause.status() == Status.DELAYED || cause.status() == Status.WAITING)) {

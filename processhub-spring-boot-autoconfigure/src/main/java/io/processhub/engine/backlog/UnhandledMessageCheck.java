@@ -16,7 +16,6 @@ import io.processhub.MessageInfo;
 import io.processhub.MessageStatus;
 import io.processhub.ProcessSpec;
 import io.processhub.directory.ProcessRecord;
-import io.processhub.engine.messages.ParkedRequests;
 import io.processhub.engine.messages.ReceivedMessage;
 import io.processhub.engine.messages.WorkflowMessages;
 import io.processhub.engine.support.HubContext;
@@ -67,8 +66,7 @@ public final class UnhandledMessageCheck {
 	private void check(MessageInfo message) {
 		String task = TaskType.nameOf(message.processId());
 		String typeName = (task != null) ? TaskType.PREFIX + task : typeOf(message.processId());
-		if (typeName == null || ParkedRequests.isQueue(message.processId())
-				|| !this.checked.add(typeName + " " + message.name())) {
+		if (typeName == null || !this.checked.add(typeName + " " + message.name())) {
 			return;
 		}
 		ProcessType type = this.context.types().get(typeName);

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.journal.JournalHeaders;
 import io.processhub.process.RequestFailure;
 import io.processhub.process.RequestOptions;
-import io.processhub.store.RequestKeys;
 
 /**
  * The parsed body of a durable message, whose payload is still JSON. The components are
@@ -39,8 +38,6 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 	 */
 	private static final String OPTIONS_TYPE = "RequestOptions; upgrade ProcessHub on all nodes";
 
-	private static final String KEY_PREFIX = "keyPrefix=";
-
 	private static final String DEADLINE = "deadline=";
 
 	private static final String UNTIL_COMPLETE = "untilComplete=";
@@ -48,7 +45,7 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 	private static final String CANCELLED_AFTER_BEGIN = "cancelledAfterBegin=";
 
 	MessageDocument withHeader(WorkflowHeader header) {
-		boolean guarded = header.kind() == WorkflowHeader.Kind.REQUEST && option(KEY_PREFIX).isPresent();
+		boolean guarded = header.kind() == WorkflowHeader.Kind.REQUEST && hasOptions();
 		return new MessageDocument(guarded ? OPTIONS_TYPE : WORKFLOW_TYPE, guarded ? "request" : null, this.parameters,
 				(header.kind() != WorkflowHeader.Kind.CLOSE || header.result() != null) ? List.of(this.values.get(0))
 						: List.of(),
@@ -77,15 +74,6 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 		return this.values.stream().skip(1).findFirst();
 	}
 
-	/**
-	 * Return a copy of this request whose idempotency key differs from its id. The key
-	 * takes the place of the parameters, so that it passes through a failure to the dead
-	 * letter.
-	 */
-	MessageDocument withRequestKey(String key) {
-		return withParameter(key);
-	}
-
 	private MessageDocument withParameter(String parameter) {
 		return new MessageDocument(this.type, this.method,
 				Stream.concat(this.parameters.stream(), Stream.of(parameter)).toList(), this.values, this.context,
@@ -98,10 +86,7 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 	 * @param deadline the time at which the request is cancelled, if any
 	 */
 	MessageDocument withOptions(RequestOptions options, @Nullable Instant deadline) {
-		MessageDocument copy = (this.parameters.isEmpty() ? withRequestKey(header().id()) : this)
-			.withParameter(
-					KEY_PREFIX + RequestKeys.prefixOf(Objects.requireNonNull(header().requester()), options.name()))
-			.withParameter(UNTIL_COMPLETE + options.isUntilComplete());
+		MessageDocument copy = withParameter(header().id()).withParameter(UNTIL_COMPLETE + options.isUntilComplete());
 		return ((deadline != null) ? copy.withParameter(DEADLINE + deadline) : copy).withHeader(header());
 	}
 
@@ -113,14 +98,20 @@ record MessageDocument(String type, @Nullable String method, List<String> parame
 	}
 
 	/**
-	 * Return the initial key of the row, if this message is a request with options.
+	 * Return whether this message belongs to a request with options.
 	 */
-	Optional<String> cancellableKey() {
-		return request() ? option(KEY_PREFIX).map((prefix) -> prefix + header().id()) : Optional.empty();
+	boolean hasOptions() {
+		return option(UNTIL_COMPLETE).isPresent();
 	}
 
 	Optional<Instant> deadline() {
 		return option(DEADLINE).map(Instant::parse);
+	}
+
+	MessageDocument withoutDeadline() {
+		return new MessageDocument(this.type, this.method,
+				this.parameters.stream().filter((parameter) -> !parameter.startsWith(DEADLINE)).toList(), this.values,
+				this.context, this.trace, this.workflow);
 	}
 
 	boolean untilComplete() {

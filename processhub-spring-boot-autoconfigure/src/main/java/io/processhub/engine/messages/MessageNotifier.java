@@ -37,7 +37,6 @@ import io.processhub.logging.RateLimitedLog;
 import io.processhub.registry.Registry;
 import io.processhub.store.NewMessage;
 import io.processhub.store.QueueHead;
-import io.processhub.store.RequestCancellation;
 import io.processhub.supervisor.definition.TaskType;
 import io.processhub.time.Backoff;
 import io.processhub.wire.WireReader;
@@ -108,18 +107,14 @@ public final class MessageNotifier {
 
 	private final AbsentRecipients absent;
 
-	private final ParkedRequests parked;
-
 	private final WorkflowMessages messages;
 
 	public MessageNotifier(HubContext context, Registry registry, Nodes nodes, Requests requests,
 			NodeReadiness readiness, ProcessCreator creator, MessageReader reader, AbsentRecipients absent,
-			ParkedRequests parked, WorkflowMessages messages, CommitReads commitReads,
-			Consumer<ProcessRecord> orphans) {
+			WorkflowMessages messages, CommitReads commitReads, Consumer<ProcessRecord> orphans) {
 		this.orphans = orphans;
 		this.commitReads = commitReads;
 		this.absent = absent;
-		this.parked = parked;
 		this.messages = messages;
 		this.context = context;
 		this.registry = registry;
@@ -153,10 +148,6 @@ public final class MessageNotifier {
 		if (this.commitReads.needsNotification(outcome)) {
 			enqueue(outcome.processId(), 0);
 		}
-	}
-
-	ParkedRequests parked() {
-		return this.parked;
 	}
 
 	CommitReads commitReads() {
@@ -194,13 +185,7 @@ public final class MessageNotifier {
 		for (QueueHead recipient : recipients) {
 			String id = recipient.processId();
 			ProcessRecord record = this.registry.get(id);
-			if (id.equals(RequestCancellation.RECIPIENT)) {
-				this.messages.canceller().trigger();
-			}
-			else if (ParkedRequests.isQueue(id)) {
-				this.parked.onDue(id);
-			}
-			else if (record != null && record.state() != ProcessState.FAILED) {
+			if (record != null && record.state() != ProcessState.FAILED) {
 				byNode.computeIfAbsent(record.node(), (node) -> new ArrayList<>()).add(recipient);
 			}
 			else {
@@ -316,8 +301,7 @@ public final class MessageNotifier {
 		if (record != null && record.state() != ProcessState.FAILED) {
 			return isStranded(record);
 		}
-		return !ParkedRequests.isQueue(id) && !id.equals(RequestCancellation.RECIPIENT)
-				&& (this.context.onDemand(id) == null || this.unstartable.containsKey(id));
+		return this.context.onDemand(id) == null || this.unstartable.containsKey(id);
 	}
 
 	/**

@@ -23,8 +23,9 @@ import io.processhub.store.QueueHead;
 /**
  * Polls the store for durable messages that no notification covers: delayed messages that
  * have become due, and messages whose notification was lost or whose process was
- * unavailable. The nodes take turns of one second each, so the polling rate does not
- * depend on the cluster size. Two nodes polling at the same time is harmless.
+ * unavailable. Also polls for requests that are due. The nodes take turns of one second
+ * each, so the polling rate does not depend on the cluster size. Two nodes polling at the
+ * same time is harmless.
  */
 public final class MessagePoller {
 
@@ -65,14 +66,17 @@ public final class MessagePoller {
 
 	private final MessageTable table;
 
+	private final RequestResolver resolver;
+
 	private final MessageNotifier notifier;
 
-	public MessagePoller(HubContext context, Nodes nodes, NodeReadiness readiness, MessageTable table,
+	public MessagePoller(HubContext context, Nodes nodes, NodeReadiness readiness, WorkflowMessages messages,
 			MessageNotifier notifier) {
 		this.context = context;
 		this.nodes = nodes;
 		this.readiness = readiness;
-		this.table = table;
+		this.table = messages.table();
+		this.resolver = messages.resolver();
 		this.notifier = notifier;
 		this.releaseTask = new CoalescingTask(context.background(), "Releasing messages", this::release);
 		this.sweepTask = new CoalescingTask(context.background(), "Looking for messages", () -> sweep(MAX_SWEPT_PAGES));
@@ -100,6 +104,7 @@ public final class MessagePoller {
 		}
 		else {
 			this.releaseTask.trigger();
+			this.resolver.trigger();
 			this.sweepTask.trigger();
 		}
 	}

@@ -25,7 +25,6 @@ import org.apache.commons.logging.Log;
 
 import org.springframework.util.StringUtils;
 
-import io.processhub.engine.database.RequestKind;
 import io.processhub.engine.protocol.FailureCode;
 import io.processhub.engine.support.CoalescingTask;
 import io.processhub.engine.support.HubContext;
@@ -119,13 +118,6 @@ public final class MessageResults {
 		}
 		this.monitor.durableMessageHandled();
 		if (result == Result.COMMITTED) {
-			String timeout = delivery.message.obsoleteTimeout();
-			if (timeout != null) {
-				// A failed cancellation is not retried, because the requester ignores
-				// the timeout of a closed request
-				this.table.query(RequestKind.CONDITIONAL_WRITE,
-						(store, hub) -> this.table.store().cancel(hub, timeout));
-			}
 			return CompletableFuture.completedStage(true);
 		}
 

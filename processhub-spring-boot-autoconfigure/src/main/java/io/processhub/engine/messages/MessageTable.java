@@ -76,7 +76,7 @@ public final class MessageTable {
 		return this.serializer;
 	}
 
-	Instant now() {
+	public Instant now() {
 		return Instant.ofEpochMilli(this.context.scheduler().sharedTimeMillis());
 	}
 

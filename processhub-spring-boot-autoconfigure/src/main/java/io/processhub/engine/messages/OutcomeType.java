@@ -38,7 +38,7 @@ enum OutcomeType {
 	/** The recipient has committed a checkpoint, and its reply is overdue. */
 	OVERDUE,
 
-	/** Is addressed to the recipient, which passes it on as {@link #ABANDONED}. */
+	/** Is addressed to the recipient, whose handler has ended if it takes the message. */
 	WATCHDOG,
 
 	/** Closes the request without invoking a handler. */

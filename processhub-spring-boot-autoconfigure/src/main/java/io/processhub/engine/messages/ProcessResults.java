@@ -5,7 +5,6 @@
 
 package io.processhub.engine.messages;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 
@@ -16,7 +15,6 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.view.Cluster;
 import io.processhub.logging.ErrorText;
 import io.processhub.state.ProcessResult;
-import io.processhub.state.WaitingRequest;
 import io.processhub.store.NewMessage;
 import io.processhub.supervisor.ResultSlot;
 import io.processhub.supervisor.handler.RedeliveryPolicy;
@@ -34,15 +32,12 @@ public final class ProcessResults {
 
 	private final ResultAnnouncer announcer;
 
-	private final ParkedRequests parked;
-
 	public ProcessResults(HubContext context, WorkflowMessages messages, ResultWaiters waiters,
-			ResultAnnouncer announcer, ParkedRequests parked) {
+			ResultAnnouncer announcer) {
 		this.context = context;
 		this.messages = messages;
 		this.waiters = waiters;
 		this.announcer = announcer;
-		this.parked = parked;
 	}
 
 	public ResultWaiters waiters() {
@@ -53,15 +48,8 @@ public final class ProcessResults {
 		return this.announcer;
 	}
 
-	public void start() {
-		this.parked.sweep();
-	}
-
 	public void clusterChanged(Cluster before, Cluster after) {
 		this.announcer.clusterChanged(before, after);
-		if (!before.membersLeft(after).isEmpty()) {
-			this.parked.sweep();
-		}
 	}
 
 	/**
@@ -74,10 +62,9 @@ public final class ProcessResults {
 			return false;
 		}
 		ProcessResult result = (error != null) ? failureOf(error) : write(slot.processId(), value);
-		List<WaitingRequest> waiting = slot.waiting();
-		List<NewMessage> replies = waiting.stream()
-			.map((request) -> this.messages.table().serializer().parse(request.body().getBytes(StandardCharsets.UTF_8)))
-			.map((request) -> this.parked.reply(request, result))
+		List<NewMessage> replies = slot.waiting()
+			.stream()
+			.map((body) -> this.messages.createReply(this.messages.table().serializer().parse(body), result))
 			.toList();
 		slot.set(result, replies).thenAccept((committed) -> {
 			// An unconfirmed commit may have succeeded, and an announcement only causes a
@@ -85,7 +72,6 @@ public final class ProcessResults {
 			this.announcer.announce(List.of(slot.processId()));
 			if (committed) {
 				replies.forEach(this.messages::onCommitted);
-				this.parked.onReplied(waiting);
 			}
 		});
 		return true;
@@ -113,7 +99,7 @@ public final class ProcessResults {
 	 */
 	public void onRemoved(Collection<String> ids) {
 		this.announcer.announce(ids);
-		this.parked.onRemoved(ids);
+		this.messages.resolver().trigger();
 	}
 
 }

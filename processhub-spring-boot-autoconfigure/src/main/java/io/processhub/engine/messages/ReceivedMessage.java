@@ -7,7 +7,6 @@ package io.processhub.engine.messages;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +15,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import org.jspecify.annotations.Nullable;
 
-import io.processhub.SendOptions;
 import io.processhub.journal.EntryBuilder;
 import io.processhub.journal.Journal;
 import io.processhub.journal.JournalHeaders;
@@ -25,7 +23,7 @@ import io.processhub.state.ProcessResult;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.NewMessage;
-import io.processhub.store.RequestKeys;
+import io.processhub.store.RequestChange;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.DurableMessage;
 import io.processhub.supervisor.handler.HandlerMethod;
@@ -38,7 +36,11 @@ import io.processhub.supervisor.handler.RedeliveryPolicy;
  */
 public final class ReceivedMessage implements DurableMessage {
 
-	private static final SendOptions MISSING_REPLY = SendOptions.durable().after(Duration.ofMinutes(1));
+	/**
+	 * The time after which the reply of a handler that has committed a checkpoint is
+	 * overdue.
+	 */
+	private static final Duration MISSING_REPLY = Duration.ofMinutes(1);
 
 	private volatile @Nullable MessageDocument document;
 
@@ -47,8 +49,6 @@ public final class ReceivedMessage implements DurableMessage {
 	private volatile HandlerMethod method = HandlerMethod.NONE;
 
 	private volatile @Nullable NewMessage reply;
-
-	private volatile boolean checkpointed;
 
 	private volatile @Nullable Instant began;
 
@@ -130,17 +130,9 @@ public final class ReceivedMessage implements DurableMessage {
 
 	@Override
 	public String key() {
-		return Objects.requireNonNullElseGet(senderKey(), () -> (document().workflow() != null && !document().outcome())
-				? document().requestKey().orElse(document().header().id()) : "#" + id());
-	}
-
-	/**
-	 * Return the idempotency key that the sender has chosen, if any.
-	 */
-	private @Nullable String senderKey() {
-		String key = this.stored.key();
-		return (key == null || RequestKeys.matches(key) || key.startsWith(NewMessage.OUTCOME_KEY_PREFIX)
-				|| key.startsWith(NewMessage.TIMEOUT_KEY_PREFIX)) ? null : key;
+		return Objects.requireNonNullElseGet(this.stored.key(),
+				() -> (document().workflow() != null && !document().outcome())
+						? document().requestKey().orElse(document().header().id()) : "#" + id());
 	}
 
 	@Override
@@ -153,8 +145,8 @@ public final class ReceivedMessage implements DurableMessage {
 		if (this.refusal.get() != null || this.messages.deletions().isDeleted(id())) {
 			return false;
 		}
-		MessageDocument parsed = RequestKeys.matches(this.stored.key()) ? tryParse() : null;
-		if (parsed != null && parsed.request()) {
+		MessageDocument parsed = tryParse();
+		if (parsed != null && parsed.request() && parsed.hasOptions()) {
 			this.refusal.set(this.messages.admission().begin(id(), parsed));
 		}
 		return this.refusal.get() == null;
@@ -176,14 +168,6 @@ public final class ReceivedMessage implements DurableMessage {
 		return (wait != null) ? wait : CompletableFuture.completedStage(null);
 	}
 
-	/**
-	 * Return the key under which a cancellation finds a message that takes the place of
-	 * this request with options.
-	 */
-	String placeholderKey(String purpose) {
-		return RequestKeys.toBegun(document().cancellableKey().orElseThrow(), id()) + ":" + purpose;
-	}
-
 	@Nullable MessageDocument tryParse() {
 		if (this.document == null) {
 			this.document = serializer().tryParse(this.stored.body()).orElse(null);
@@ -194,9 +178,8 @@ public final class ReceivedMessage implements DurableMessage {
 	@Override
 	public HandledMessage removal() {
 		MessageTable table = this.messages.table();
-		// A request is committed with the state of its sender, and is never sent twice
 		return HandledMessage.of(this.stored,
-				(senderKey() != null && !isRequest()) ? table.now().plus(table.policy().keepKeys()) : null);
+				(this.stored.key() != null) ? table.now().plus(table.policy().keepKeys()) : null);
 	}
 
 	@Override
@@ -237,9 +220,9 @@ public final class ReceivedMessage implements DurableMessage {
 		return this.messages.journals().endAttempt(attempt(), this.began);
 	}
 
-	private NewMessage createOutcome(MessageDocument outcome, boolean afterCheckpoint) {
-		return this.messages.createOutcome(outcome.withJournalHeader(JournalHeaders.ATTEMPT,
-				hasJournaledRequester() ? endAttempt().toHeader() : null), afterCheckpoint);
+	private NewMessage createOutcome(MessageDocument outcome) {
+		return this.messages.create(outcome.withJournalHeader(JournalHeaders.ATTEMPT,
+				hasJournaledRequester() ? endAttempt().toHeader() : null));
 	}
 
 	@Override
@@ -264,7 +247,7 @@ public final class ReceivedMessage implements DurableMessage {
 
 	@Override
 	public NewMessage reply(@Nullable Object value) {
-		NewMessage created = createOutcome(writeReply(value), this.checkpointed);
+		NewMessage created = createOutcome(writeReply(value));
 		this.reply = created;
 		return created;
 	}
@@ -294,7 +277,7 @@ public final class ReceivedMessage implements DurableMessage {
 
 	@Override
 	public NewMessage committedFailure(Throwable error) {
-		return createOutcome(failure(WorkflowHeader.Kind.EXCEPTION, error), this.checkpointed);
+		return createOutcome(failure(WorkflowHeader.Kind.EXCEPTION, error));
 	}
 
 	@Override
@@ -304,12 +287,12 @@ public final class ReceivedMessage implements DurableMessage {
 
 	@Override
 	public NewMessage replyWith(ProcessResult result) {
-		return this.messages.parked().reply(document(), result);
+		return this.messages.createReply(document(), result);
 	}
 
 	@Override
-	public Parked park() {
-		return this.messages.parked().park(document(), placeholderKey("result"));
+	public RequestChange.Accept awaitResult() {
+		return new RequestChange.Accept(document().header().id(), this.stored.body(), null);
 	}
 
 	private MessageDocument failure(WorkflowHeader.Kind kind, Throwable error) {
@@ -321,22 +304,9 @@ public final class ReceivedMessage implements DurableMessage {
 	}
 
 	@Override
-	public List<NewMessage> fallbacks() {
-		WorkflowHeader header = document().header();
-		WorkflowHeader.Result result = WorkflowHeader.Result
-			.unknown("The recipient has committed its state, but has not replied");
-		NewMessage watchdog = this.messages.create(document().withHeader(header.toWatchdog(result)),
-				document().cancellableKey().isPresent() ? MISSING_REPLY.key(placeholderKey("watchdog"))
-						: MISSING_REPLY);
-		// A handler that hangs blocks the watchdog, so the request also needs a timeout,
-		// unless its reply may take any time
-		return (header.expected().timeout() || awaitsResult()) ? List.of(watchdog) : List.of(watchdog, this.messages
-			.create(document().toOutcome(WorkflowHeader.Kind.MISSING, result), MISSING_REPLY.key(header.timeoutKey())));
-	}
-
-	@Override
-	public void onCheckpoint() {
-		this.checkpointed = true;
+	public RequestChange.Accept checkpoint() {
+		return new RequestChange.Accept(document().header().id(), this.stored.body(),
+				this.messages.table().now().plus(MISSING_REPLY));
 	}
 
 	@Override
@@ -386,7 +356,7 @@ public final class ReceivedMessage implements DurableMessage {
 			return null;
 		}
 		MessageDocument failure = failure(WorkflowHeader.Kind.FAILURE, error).withErrorText(ErrorText.withRoot(error));
-		return new CompletedMessage(removal(), createOutcome(failure, false), this.processId, this.storeEpoch);
+		return new CompletedMessage(removal(), createOutcome(failure), this.processId, this.storeEpoch);
 	}
 
 	/**
@@ -395,16 +365,6 @@ public final class ReceivedMessage implements DurableMessage {
 	 */
 	boolean isFailureExpected() {
 		return document().header().expected().failure();
-	}
-
-	/**
-	 * Return the key of the timeout that this outcome makes obsolete, unless the store
-	 * has cancelled the timeout already.
-	 */
-	@Nullable String obsoleteTimeout() {
-		OutcomeType type = OutcomeType.of(document());
-		return (type != null && type.isLast() && document().header().expected().timeout() && this.stored.key() == null)
-				? document().header().timeoutKey() : null;
 	}
 
 }

@@ -44,7 +44,7 @@ final class ReceivedOutcome implements OutcomeType.Requester {
 
 	Correlation correlation() {
 		Action action = this.type.actionFor(this);
-		return new Correlation(this.header.id(), action == Action.ON_REPLY, this.type.isLast(),
+		return new Correlation(this.header.id(), this.header.recipient(), action == Action.ON_REPLY, this.type.isLast(),
 				action != Action.PASS_ON);
 	}
 

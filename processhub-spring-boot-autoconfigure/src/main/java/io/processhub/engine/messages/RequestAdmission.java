@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -45,14 +46,14 @@ final class RequestAdmission {
 
 	private final MessageTable table;
 
-	private final RequestCanceller canceller;
+	private final RequestResolver resolver;
 
 	private final RateLimitedLog warnings;
 
-	RequestAdmission(HubContext context, MessageTable table, RequestCanceller canceller, RateLimitedLog warnings) {
+	RequestAdmission(HubContext context, MessageTable table, RequestResolver resolver, RateLimitedLog warnings) {
 		this.context = context;
 		this.table = table;
-		this.canceller = canceller;
+		this.resolver = resolver;
 		this.warnings = warnings;
 	}
 
@@ -63,9 +64,9 @@ final class RequestAdmission {
 	 */
 	@Nullable CompletionStage<?> begin(long id, MessageDocument request) {
 		if (request.deadline().filter((deadline) -> !this.table.now().isBefore(deadline)).isPresent()) {
-			return backOffIfWaiting(id, this.canceller.expire(request.cancellableKey().orElseThrow()));
+			return backOffIfWaiting(id, this.resolver.trigger());
 		}
-		Attempt attempt = new Attempt(id, new CompletableFuture<>());
+		Attempt attempt = new Attempt(id, request.header().id(), new CompletableFuture<>());
 		this.waiting.add(attempt);
 		this.lock.lock();
 		try {
@@ -76,13 +77,14 @@ final class RequestAdmission {
 		finally {
 			this.lock.unlock();
 		}
-		return attempt.admitted().getNow(false) ? null : backOffIfWaiting(id, this.canceller.trigger());
+		return attempt.admitted().getNow(false) ? null : backOffIfWaiting(id, this.resolver.trigger());
 	}
 
 	private void decide(List<Attempt> batch) {
 		try {
 			Set<Long> admitted = this.table.store()
-				.beginRequests(this.context.hubId(), batch.stream().map(Attempt::id).toList());
+				.beginRequests(this.context.hubId(), batch.stream()
+					.collect(Collectors.toMap(Attempt::id, Attempt::requestId, (first, second) -> first)));
 			batch.forEach((attempt) -> attempt.admitted().complete(admitted.contains(attempt.id())));
 		}
 		catch (Throwable ex) {
@@ -101,7 +103,7 @@ final class RequestAdmission {
 			.thenCompose((gone) -> gone ? done : this.context.retry(BACKOFF, () -> done));
 	}
 
-	private record Attempt(long id, CompletableFuture<Boolean> admitted) {
+	private record Attempt(long id, String requestId, CompletableFuture<Boolean> admitted) {
 	}
 
 }

@@ -24,10 +24,8 @@ import io.processhub.JournalEntry;
 import io.processhub.SendOptions;
 import io.processhub.engine.support.HubContext;
 import io.processhub.process.RequestOptions;
-import io.processhub.state.OpenRequest;
 import io.processhub.store.NewMessage;
-import io.processhub.store.RequestCancellation;
-import io.processhub.store.RequestKeys;
+import io.processhub.store.RequestChange;
 import io.processhub.supervisor.DurableDelivery.Content;
 import io.processhub.supervisor.HandlerJournal;
 import io.processhub.supervisor.StoredSender;
@@ -74,8 +72,7 @@ public final class RequestSender {
 	}
 
 	/**
-	 * Add a request, and the message for its timeout, to the next commit of the
-	 * requester's state.
+	 * Add a request to the next commit of the requester's state.
 	 * @param processId the recipient, or {@code null} if the message is a task
 	 */
 	public void request(StoredSender requester, @Nullable String processId, Object message, @Nullable Duration timeout,
@@ -92,14 +89,10 @@ public final class RequestSender {
 				handlers.failures().find(message.getClass()) != null, timeout != null);
 		Assert.state(timeout == null || expected.failure(),
 				() -> "A request with a timeout needs an @OnFailure method for a " + message.getClass().getName());
-		UUID random = randomUuid();
-		String id = requester.nextRequestId(random);
-		// The id is the idempotency key, unless it can be guessed from the previous id
-		boolean guessable = UUID.fromString(id).getMostSignificantBits() != random.getMostSignificantBits();
-
+		requester.checkRequestCapacity();
+		String id = randomUuid().toString();
 		this.sender.send(recipient, message, (content) -> write(content, id, recipient, requester.id(), expected),
-				(request) -> commit(requester, guessable ? request.withRequestKey(random.toString()) : request, timeout,
-						options));
+				(request) -> commit(requester, request, timeout, options));
 	}
 
 	private void check(RequestOptions options, boolean task) {
@@ -114,8 +107,12 @@ public final class RequestSender {
 	 * requester's state.
 	 */
 	public void cancel(StoredSender requester, String name) {
-		CompletionStage<Boolean> committed = include(requester, RequestCancellation.toMessage(
-				RequestKeys.prefixOf(requester.id(), name), randomUuid().toString(), this.messages.table().now()));
+		CompletionStage<Boolean> committed = requester.cancelRequests(name);
+		committed.thenAccept((done) -> {
+			if (done) {
+				this.messages.resolver().trigger();
+			}
+		});
 		HandlerJournal handler = requester.journal();
 		if (handler != null) {
 			handler.add(handler.journal()
@@ -128,30 +125,23 @@ public final class RequestSender {
 
 	private CompletionStage<Boolean> commit(StoredSender requester, MessageDocument plain, @Nullable Duration timeout,
 			@Nullable RequestOptions options) {
-		Instant deadline = (timeout != null && options != null && options.isCancelOnTimeout())
-				? SendOptions.durable().after(timeout).dueAt(this.messages.table().now()) : null;
-		MessageDocument request = (options != null) ? plain.withOptions(options, deadline) : plain;
+		Instant now = this.messages.table().now();
+		Instant deadline = (timeout != null)
+				? Objects.requireNonNullElse(SendOptions.durable().after(timeout).dueAt(now), now) : null;
+		String name = (options != null) ? options.name() : null;
+		MessageDocument request = (options != null)
+				? plain.withOptions(options, options.isCancelOnTimeout() ? deadline : null) : plain;
 		HandlerJournal handler = requester.journal();
 		if (handler != null) {
-			request = MessageEntries.withHeaders(request, handler, (options != null) ? options.name() : null);
+			request = MessageEntries.withHeaders(request, handler, name);
 		}
 		WorkflowHeader header = request.header();
 		NewMessage message = this.messages.create(request);
-		requester.open(new OpenRequest(header.id(), header.displayName(), header.recipient(), message.sentAt(), false));
-		if (timeout != null && deadline == null) {
-			requester.include(this.messages.create(
-					request.toOutcome(WorkflowHeader.Kind.TIMEOUT,
-							WorkflowHeader.Result.unknown("No reply within " + timeout)),
-					SendOptions.durable().after(timeout).key(header.timeoutKey())));
-		}
+		requester.include(new RequestChange.Open(header.id(), requester.id(), name, message.name(), header.recipient(),
+				now, deadline));
 		CompletionStage<Boolean> sent = include(requester, message);
 		if (handler != null) {
 			handler.add(MessageEntries.ofRequest(handler.journal(), request), sent);
-		}
-		if (deadline != null) {
-			// A cancellation covers only the messages that precede it
-			requester.include(RequestCancellation.toMessage(request.cancellableKey().orElseThrow(), header.timeoutKey(),
-					message.sentAt(), deadline));
 		}
 		return sent;
 	}

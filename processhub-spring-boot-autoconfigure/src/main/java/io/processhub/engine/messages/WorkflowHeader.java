@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 import io.processhub.process.RequestFailure;
-import io.processhub.store.NewMessage;
 
 /**
  * The part of the persistence format that makes a durable message a task, a request, or
@@ -46,8 +45,8 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 	 * take it from its queue only when the handler has ended or its instance is gone.
 	 */
 	WorkflowHeader toWatchdog(Result result) {
-		return new WorkflowHeader(Kind.FAILURE, WATCHDOG_PREFIX + this.id, this.type, this.recipient, this.requester,
-				this.expected, result);
+		return new WorkflowHeader(Kind.FAILURE, WATCHDOG_PREFIX + requestId(), this.type, this.recipient,
+				this.requester, this.expected, result);
 	}
 
 	String requestId() {
@@ -59,12 +58,12 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 	}
 
 	/**
-	 * Return the failure that this watchdog stands for. The failure counts as expected,
-	 * so that a requester without a handler does not ignore it.
+	 * Return a failure that counts as expected, so that a requester without a handler
+	 * does not ignore it.
 	 */
-	WorkflowHeader fromWatchdog() {
+	WorkflowHeader toExpectedFailure(@Nullable Result result) {
 		return new WorkflowHeader(Kind.FAILURE, requestId(), this.type, this.recipient, this.requester,
-				new Expected(this.expected.reply(), true, this.expected.timeout()), this.result);
+				new Expected(this.expected.reply(), true, this.expected.timeout()), result);
 	}
 
 	boolean outcome() {
@@ -86,14 +85,6 @@ record WorkflowHeader(Kind kind, String id, String type, String recipient, @Null
 	String describe() {
 		return displayName()
 				+ ((this.requester != null) ? ", request %s of '%s'".formatted(requestId(), this.requester) : "");
-	}
-
-	String timeoutKey() {
-		return NewMessage.TIMEOUT_KEY_PREFIX + this.id;
-	}
-
-	String outcomeKey() {
-		return NewMessage.OUTCOME_KEY_PREFIX + this.id;
 	}
 
 	/**

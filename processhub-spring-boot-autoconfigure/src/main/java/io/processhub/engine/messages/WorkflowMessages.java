@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
@@ -24,11 +23,11 @@ import io.processhub.SendOptions;
 import io.processhub.engine.support.HubContext;
 import io.processhub.logging.EscapingLog;
 import io.processhub.logging.RateLimitedLog;
+import io.processhub.state.ProcessResult;
 import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
-import io.processhub.store.RequestKeys;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.definition.ProcessType;
@@ -53,7 +52,7 @@ public final class WorkflowMessages {
 
 	private final Journals journals;
 
-	private final RequestCanceller canceller;
+	private final RequestResolver resolver;
 
 	private final RequestAdmission admission;
 
@@ -68,8 +67,8 @@ public final class WorkflowMessages {
 		this.journals = journals;
 		this.warnings = new RateLimitedLog(logger, context.scheduler()::nanoTime);
 		this.notifier = notifier;
-		this.canceller = new RequestCanceller(context, this, table);
-		this.admission = new RequestAdmission(context, table, this.canceller, this.warnings);
+		this.resolver = new RequestResolver(context, this, table);
+		this.admission = new RequestAdmission(context, table, this.resolver, this.warnings);
 	}
 
 	public MessageDeletions deletions() {
@@ -88,51 +87,38 @@ public final class WorkflowMessages {
 		return this.taskReader;
 	}
 
-	RequestCanceller canceller() {
-		return this.canceller;
+	RequestResolver resolver() {
+		return this.resolver;
 	}
 
 	RequestAdmission admission() {
 		return this.admission;
 	}
 
-	ParkedRequests parked() {
-		return this.notifier.get().parked();
-	}
-
 	RateLimitedLog warnings() {
 		return this.warnings;
 	}
 
-	/**
-	 * Create the final outcome of a request. Its key cancels the timeout, and makes the
-	 * store skip the failure of a watchdog while the real outcome is unhandled.
-	 * @param checkpointed whether the request may have a watchdog
-	 */
-	NewMessage createOutcome(MessageDocument outcome, boolean checkpointed) {
-		WorkflowHeader header = outcome.header();
-		return (checkpointed || header.expected().timeout())
-				? create(outcome, SendOptions.durable().key(header.outcomeKey())) : create(outcome);
-	}
-
 	NewMessage create(MessageDocument document) {
-		return create(document, UnaryOperator.identity());
-	}
-
-	private NewMessage create(MessageDocument document, UnaryOperator<String> cancellableKey) {
-		return create(document,
-				document.cancellableKey()
-					.map(cancellableKey)
-					.or(document::requestKey)
-					.map(SendOptions.durable()::key)
-					.orElse(SendOptions.durable()));
+		return create(document, SendOptions.durable());
 	}
 
 	NewMessage create(MessageDocument document, SendOptions options) {
 		Instant now = this.table.now();
-		return new NewMessage(document.header().destination(), options.key(),
-				DurableSender.shorten(document.header().displayName()), this.table.serializer().write(document), now,
-				options.dueAt(now));
+		WorkflowHeader header = document.header();
+		return new NewMessage(header.destination(), options.key(), DurableSender.shorten(header.displayName()),
+				this.table.serializer().write(document), now, options.dueAt(now),
+				(header.requester() != null) ? header.requestId() : null);
+	}
+
+	/**
+	 * Create the outcome of a request that has waited for the result of its recipient.
+	 */
+	NewMessage createReply(MessageDocument request, ProcessResult result) {
+		WorkflowHeader.Result content = result.types().isEmpty() ? null
+				: new WorkflowHeader.Result(result.types(), result.text(), result.failed() ? 1 : 0);
+		return create(request.toOutcome(result.failed() ? WorkflowHeader.Kind.EXCEPTION : WorkflowHeader.Kind.REPLY,
+				content));
 	}
 
 	/**
@@ -198,43 +184,37 @@ public final class WorkflowMessages {
 
 	private @Nullable NewMessage outcomeOfDeletion(MessageDocument deleted) {
 		if (deleted.request()) {
-			return createOutcome(deleted.toOutcome(WorkflowHeader.Kind.FAILURE,
-					WorkflowHeader.Result.unknown("The request was deleted")), false);
+			return create(deleted.toOutcome(WorkflowHeader.Kind.FAILURE,
+					WorkflowHeader.Result.unknown("The request was deleted")));
 		}
 		OutcomeType type = OutcomeType.of(deleted);
 		return (type == null) ? null : switch (type) {
-			case WATCHDOG -> failureOf(deleted);
+			case WATCHDOG -> create(deleted.withHeader(deleted.header().toExpectedFailure(deleted.header().result())));
 			case TIMEOUT, CLOSE -> null;
 			default -> create(deleted.toOutcome(WorkflowHeader.Kind.CLOSE, null));
 		};
 	}
 
-	private NewMessage failureOf(MessageDocument watchdog) {
-		return createOutcome(watchdog.withHeader(watchdog.header().fromWatchdog()), true);
-	}
-
 	/**
-	 * Remove an outcome that no handler has claimed. A watchdog is passed on to the
-	 * requester, and a failed request becomes a dead letter. Blocks.
+	 * Remove an outcome that no handler has claimed. A watchdog shows that the handler of
+	 * its request has ended, and a failed request becomes a dead letter. Blocks.
 	 */
 	void discard(String hub, StoredMessage message, MessageDocument outcome) {
 		long id = message.id();
 		WorkflowHeader header = outcome.header();
 		OutcomeType type = OutcomeType.of(outcome);
-		if (type == OutcomeType.WATCHDOG && !parked().isWaiting(outcome)) {
-			replace(hub, List.of(replacement(message, failureOf(outcome))));
-			return;
+		if (type == OutcomeType.WATCHDOG) {
+			this.table.store().markHandlerLost(hub, header.requestId());
+			this.resolver.trigger();
 		}
 		if (type != OutcomeType.FAILED) {
 			this.table.store().remove(hub, List.of(HandledMessage.of(message, null)));
 			return;
 		}
 		WorkflowHeader.Result failure = Objects.requireNonNull(header.result());
-		NewMessage request = create(
-				outcome.withHeader(new WorkflowHeader(WorkflowHeader.Kind.REQUEST, header.id(), header.type(),
-						header.recipient(), header.requester(),
-						new WorkflowHeader.Expected(header.expected().reply(), false, false), null)),
-				(key) -> RequestKeys.toBegun(key, id));
+		NewMessage request = create(outcome.withoutDeadline()
+			.withHeader(new WorkflowHeader(WorkflowHeader.Kind.REQUEST, header.id(), header.type(), header.recipient(),
+					header.requester(), new WorkflowHeader.Expected(header.expected().reply(), false, false), null)));
 		// A failure after lost runs may name neither its exception nor its attempt
 		String exception = failure.types().isEmpty() ? LostRunsException.class.getName() : failure.types().get(0);
 		int attempts = Math.max(1, failure.attempts());
@@ -246,7 +226,7 @@ public final class WorkflowMessages {
 							failure.toFailure()));
 	}
 
-	static CompletedMessage replacement(StoredMessage message, NewMessage next) {
+	private static CompletedMessage replacement(StoredMessage message, NewMessage next) {
 		return new CompletedMessage(HandledMessage.of(message, null), next, "", 0);
 	}
 

@@ -153,13 +153,17 @@ public final class PassivatedProcesses {
 
 	/**
 	 * Delete the rows of passivated processes that have nothing to remember, unless they
-	 * have been activated since. No tombstone remains, because the processes have not
-	 * been stopped. A row that cannot be deleted does no harm, so there is no retry.
+	 * have requests or have been activated since. No tombstone remains, because the
+	 * processes have not been stopped. A row that cannot be deleted does no harm, so
+	 * there is no retry.
 	 */
 	public CompletionStage<?> forget(List<ProcessRecord> records) {
 		return this.store.skippingLocked(records, (store, some) -> {
+			Set<String> kept = store.messages()
+				.findWithRequests(this.context.hubId(), some.stream().map(ProcessRecord::id).toList());
 			store.remove(this.context.hubId(),
 					some.stream()
+						.filter((record) -> !kept.contains(record.id()))
 						.map((record) -> new RemoveRequest(record.id(), record.incarnation(), record.epoch(), 0))
 						.toList());
 			return List.of();

@@ -56,8 +56,8 @@ public final class PassivationRule {
 	}
 
 	/**
-	 * Return whether the next message would create an equal process without the row. Open
-	 * requests and the result count as reminders.
+	 * Return whether the next message would create an equal process without the row,
+	 * provided that the process has no requests. The result counts as a reminder.
 	 */
 	public static boolean hasNothingToRemember(HubContext context, StoredSpec spec, Snapshot snapshot) {
 		ProcessType type = OnDemand.find(context.types().values(), spec.id());

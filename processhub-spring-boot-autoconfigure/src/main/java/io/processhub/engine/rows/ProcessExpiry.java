@@ -23,7 +23,7 @@ import io.processhub.engine.support.HubContext;
 import io.processhub.engine.support.NodeReadiness;
 import io.processhub.engine.support.PeriodicTask;
 import io.processhub.engine.view.Nodes;
-import io.processhub.state.OpenRequest;
+import io.processhub.state.Reminder;
 import io.processhub.state.Reminders;
 import io.processhub.state.SnapshotFormat;
 import io.processhub.store.ListedProcess;
@@ -107,12 +107,16 @@ public final class ProcessExpiry {
 		return this.store.attempt((store) -> {
 			List<ListedProcess> page = store.list(this.context.hubId(), rule.prefix(), after, PAGE);
 			page.stream()
-				.filter((row) -> row.asleep() && (row.wakeAt() == null || OpenRequest.NEVER.equals(row.wakeAt()))
+				.filter((row) -> row.asleep() && (row.wakeAt() == null || Reminder.NO_DUE_TIME.equals(row.wakeAt()))
 						&& !row.changedAt().isAfter(cutoff))
 				.map(ListedProcess::process)
 				.filter((process) -> this.store.projected().hasType(process, rule.type())
 						&& !hasWork(store, process.id()))
 				.forEach((process) -> epochs.put(process.id(), process.epoch()));
+			if (!epochs.isEmpty()) {
+				epochs.keySet()
+					.removeAll(store.messages().findWithRequests(this.context.hubId(), List.copyOf(epochs.keySet())));
+			}
 			return page;
 		})
 			.thenCompose((page) -> remove(epochs).thenCompose((removed) -> (page.size() == PAGE)
@@ -135,7 +139,7 @@ public final class ProcessExpiry {
 	}
 
 	/**
-	 * Return whether a process has reminders, messages, or open requests.
+	 * Return whether a process has reminders or messages.
 	 */
 	private boolean hasWork(ProcessStore store, String id) {
 		Reminders reminders = readReminders(id, store.state(this.context.hubId(), id));

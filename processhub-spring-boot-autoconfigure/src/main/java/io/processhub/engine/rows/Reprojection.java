@@ -138,7 +138,8 @@ public final class Reprojection {
 		ProcessType type = this.context.types().get(spec.type());
 		Assert.state(type != null,
 				() -> "This node lacks the type '%s' of process '%s'".formatted(spec.type(), spec.id()));
-		return new DetachedInstance(this.context.hubId(), this.context.node(), type, spec, this.codec);
+		return new DetachedInstance(this.context.hubId(), this.context.node(), type, spec, this.codec,
+				this.context.scheduler());
 	}
 
 	private boolean project(Projection projection, StoredProcess process) {

@@ -112,8 +112,7 @@ public record StateTranscoder(PayloadCodec codec) {
 		Map<String, Reminder> converted = new LinkedHashMap<>();
 		reminders.byName().forEach((name, reminder) -> {
 			try {
-				converted.put(name, Reminders.hasMessage(name)
-						? reminder.withMessage(encoder.apply(type.readMessage(reminder, this.codec))) : reminder);
+				converted.put(name, reminder.withMessage(encoder.apply(type.readMessage(reminder, this.codec))));
 			}
 			catch (RuntimeException | LinkageError ex) {
 				// A failed reminder may be unreadable, which must not keep its process

@@ -6,7 +6,6 @@
 package io.processhub.engine.rows;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,12 +25,9 @@ import io.processhub.StoredPage;
 import io.processhub.StoredProcessInfo;
 import io.processhub.StoredQuery;
 import io.processhub.diagnostics.ProcessReport;
-import io.processhub.diagnostics.RequestSummary;
 import io.processhub.directory.StoredSpec;
 import io.processhub.engine.support.HubContext;
 import io.processhub.journal.JournalRecord;
-import io.processhub.state.OpenRequest;
-import io.processhub.state.OpenRequests;
 import io.processhub.state.ProcessResult;
 import io.processhub.state.Reminder;
 import io.processhub.state.Reminders;
@@ -111,7 +107,8 @@ public final class StoreCatalog {
 		Instant wakeAt = UnlistedRows.isUnlisted(row.process()) ? null : row.asleep() ? row.wakeAt()
 				: SnapshotFormat.fromColumns(new StoredState(1, null, row.calls())).wakeAt();
 		return new StoredProcessInfo(spec.id(), TypeNames.currentOf(spec.type(), this.context.types()), spec.tag(),
-				row.asleep(), row.process().node(), OpenRequest.NEVER.equals(wakeAt) ? null : wakeAt, row.changedAt());
+				row.asleep(), row.process().node(), Reminder.NO_DUE_TIME.equals(wakeAt) ? null : wakeAt,
+				row.changedAt());
 	}
 
 	public CompletionStage<StoredPage<JournalEntry>> journal(JournalQuery query) {
@@ -137,7 +134,7 @@ public final class StoreCatalog {
 	}
 
 	/**
-	 * Read the committed result, reminders and open requests of a process.
+	 * Read the committed result and reminders of a process.
 	 */
 	public CompletionStage<ProcessReport.Stored> inspect(String id) {
 		if (!this.store.isUsed() || id.indexOf(0) >= 0) {
@@ -149,8 +146,7 @@ public final class StoreCatalog {
 			return new ProcessReport.Stored(find(store, id).orElse(null),
 					(result != null) ? new ProcessReport.Result(result.failed(),
 							result.types().stream().findFirst().orElse(null), result.text()) : null,
-					summarize(reminders), new OpenRequests(reminders).summary().stream().map(this::summarize).toList(),
-					List.of(), false);
+					summarize(reminders), List.of(), 0, List.of(), false);
 		});
 	}
 
@@ -234,12 +230,6 @@ public final class StoreCatalog {
 						reminder.cron(), reminder.error());
 			})
 			.toList();
-	}
-
-	private RequestSummary summarize(OpenRequest request) {
-		long age = Math.max(0, this.context.scheduler().sharedTimeMillis() - request.sentAt().toEpochMilli());
-		return new RequestSummary(request.id(), request.name(), request.recipient(), request.sentAt(),
-				Duration.ofMillis(age), request.failureReported());
 	}
 
 }

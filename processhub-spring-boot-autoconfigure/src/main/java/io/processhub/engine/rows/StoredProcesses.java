@@ -295,7 +295,7 @@ public final class StoredProcesses {
 
 			boolean woken = !result.created() && isStart(activation)
 					&& (this.passivated.activationBegan(activation, state) || isListedAgain(activation, state));
-			Activation ready = activation.withLoadedState(SnapshotFormat.write(state));
+			Activation ready = activation.withLoadedState(SnapshotFormat.write(state)).withRequests(result.requests());
 			taken.activations().add(woken ? ready.withCause(ProcessStart.WOKEN) : ready);
 		}
 	}

@@ -124,7 +124,8 @@ final class TombstonedRows {
 
 	static boolean mayHaveState(ProcessStore store, String hub, ProcessRecord record) {
 		StoredState state = store.state(hub, record.id());
-		return state.state() != null || state.calls() != null;
+		return state.state() != null || state.calls() != null
+				|| !store.messages().findWithRequests(hub, List.of(record.id())).isEmpty();
 	}
 
 }

@@ -25,7 +25,8 @@ final class DueMessages {
 
 	private static final String IS_IDLE = """
 			SELECT (SELECT ID FROM %1$s WHERE DUE_AT <= ? AND HUB_ID || '' = ? ORDER BY DUE_AT, ID LIMIT 1) IS NULL
-			AND (SELECT ID FROM %1$s WHERE PHASE = %2$s AND HUB_ID = ? ORDER BY PROCESS_ID, ID LIMIT 1) IS NULL""";
+			AND (SELECT ID FROM %1$s WHERE PHASE = %2$s AND HUB_ID = ? ORDER BY PROCESS_ID, ID LIMIT 1) IS NULL
+			AND (SELECT 1 FROM %3$s WHERE DUE_AT <= ? AND HUB_ID || '' = ? ORDER BY DUE_AT LIMIT 1) IS NULL""";
 
 	private final PostgresqlStatement idleCheck;
 
@@ -35,21 +36,25 @@ final class DueMessages {
 
 	private final String table;
 
-	DueMessages(JdbcTemplate jdbc, IndexedAccess access, String table) {
+	DueMessages(JdbcTemplate jdbc, IndexedAccess access, String table, String requestTable) {
 		this.jdbc = jdbc;
 		this.access = access;
 		this.table = table;
 		this.idleCheck = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()),
-				IS_IDLE.formatted(table, MessageRows.WAITING));
+				IS_IDLE.formatted(table, MessageRows.WAITING, requestTable));
 	}
 
 	/**
-	 * Return whether no row is due or waiting. For PostgreSQL only.
+	 * Return whether no message is due or waiting, and no request is due. For PostgreSQL
+	 * only.
 	 */
 	boolean isIdle(String hub, Instant now) {
 		AtomicBoolean idle = new AtomicBoolean();
-		this.idleCheck.query(new ArrayParameters().value(now.toEpochMilli()).value(hub).value(hub),
-				(row) -> idle.set(row.getBoolean(1)));
+		this.idleCheck.query(new ArrayParameters().value(now.toEpochMilli())
+			.value(hub)
+			.value(hub)
+			.value(now.toEpochMilli())
+			.value(hub), (row) -> idle.set(row.getBoolean(1)));
 		return idle.get();
 	}
 

@@ -89,7 +89,7 @@ final class FailedMessages {
 					completed.add(new CompletedMessage(new HandledMessage(letter.id(), null),
 							outcomes.apply(letter).orElse(null), "", 0));
 				});
-		this.rows.complete(this.jdbc, hub, completed, false);
+		this.rows.complete(this.jdbc, hub, completed);
 	}
 
 	private void lock(String hub, int phase, List<Long> ids, String column, RowCallbackHandler handler) {

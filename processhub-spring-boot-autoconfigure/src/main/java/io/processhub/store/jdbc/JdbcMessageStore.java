@@ -44,9 +44,11 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.QueueHead;
 import io.processhub.store.QueueRead;
 import io.processhub.store.Replacement;
-import io.processhub.store.RequestCancellation;
+import io.processhub.store.RequestResolution;
+import io.processhub.store.RequestStore;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
+import io.processhub.store.StoredRequest;
 import io.processhub.store.UncertainCommitException;
 
 /**
@@ -77,7 +79,7 @@ final class JdbcMessageStore implements MessageStore {
 
 	private final PausedTasks pauses;
 
-	private final CancellableRequests requests;
+	private final RequestStore requests;
 
 	private final FailedMessages failed;
 
@@ -113,9 +115,9 @@ final class JdbcMessageStore implements MessageStore {
 		this.queues = new MessageQueues(jdbc, table);
 		this.callReplies = new CallReplyRows(jdbc, transaction, table);
 		this.access = new IndexedAccess(transaction);
-		this.due = new DueMessages(jdbc, this.access, table);
+		this.due = new DueMessages(jdbc, this.access, table, rows.requests().table());
 		this.pauses = new PausedTasks(jdbc, this.access, table);
-		this.requests = new CancellableRequests(table, rows);
+		this.requests = new JdbcRequestStore(jdbc, this.access, table, rows);
 		this.failed = new FailedMessages(jdbc, table, rows);
 		this.locks = transaction.locks();
 		this.settled = new SettledIds(jdbc, table);
@@ -182,7 +184,7 @@ final class JdbcMessageStore implements MessageStore {
 					() -> skipped.stream()
 						.flatMap((commit) -> commit.changes().stream())
 						.map(StateCommit.Change::change));
-			return this.rows.save(this.jdbc, hub, skipped, false);
+			return this.rows.save(this.jdbc, hub, skipped);
 		}));
 	}
 
@@ -315,7 +317,7 @@ final class JdbcMessageStore implements MessageStore {
 			this.locks.checkProcesses(hub,
 					messages.stream().filter((each) -> each.epoch() != 0).map(CompletedMessage::processId));
 			this.locks.checkMessages(hub, messages.stream().map((each) -> each.message().id()));
-			return this.rows.complete(this.jdbc, hub, messages, false);
+			return this.rows.complete(this.jdbc, hub, messages);
 		}));
 	}
 
@@ -400,14 +402,39 @@ final class JdbcMessageStore implements MessageStore {
 	}
 
 	@Override
-	public Set<Long> beginRequests(String hub, Collection<Long> ids) {
-		return this.access.change(() -> this.requests.begin(this.jdbc, hub, ids));
+	public Set<Long> beginRequests(String hub, Map<Long, String> requestIds) {
+		return this.requests.beginRequests(hub, requestIds);
 	}
 
 	@Override
-	public Set<Long> cancelRequests(String hub, List<RequestCancellation> cancellations,
-			BiFunction<RequestCancellation, StoredMessage, Optional<NewMessage>> outcomes) {
-		return this.access.changeInIndexOrder(() -> this.requests.cancel(this.jdbc, hub, cancellations, outcomes));
+	public Slice<RequestResolution> resolveRequests(String hub, Instant now, int limit,
+			BiFunction<StoredRequest, List<StoredMessage>, RequestResolution> resolver) {
+		return this.requests.resolveRequests(hub, now, limit, resolver);
+	}
+
+	@Override
+	public void markHandlerLost(String hub, String requestId) {
+		this.requests.markHandlerLost(hub, requestId);
+	}
+
+	@Override
+	public List<StoredRequest> listRequests(String hub, String requester, int limit) {
+		return this.requests.listRequests(hub, requester, limit);
+	}
+
+	@Override
+	public int countRequests(String hub, String requester) {
+		return this.requests.countRequests(hub, requester);
+	}
+
+	@Override
+	public Map<String, List<MessageInfo>> listRequestMessages(String hub, Collection<String> requestIds) {
+		return this.requests.listRequestMessages(hub, requestIds);
+	}
+
+	@Override
+	public Set<String> findWithRequests(String hub, Collection<String> processIds) {
+		return this.requests.findWithRequests(hub, processIds);
 	}
 
 	@Override

@@ -130,8 +130,8 @@ final class JdbcMessageTransaction implements MessageTransaction {
 		TransactionWatch watch = this.watches.of(this.bound);
 		watch.beforeWrite();
 		try {
-			return this.joined.byIndex(this.jdbc,
-					() -> this.rows.complete(this.jdbc, hub, List.of(message), true).get(0)) ? watch.end() : null;
+			return this.joined.byIndex(this.jdbc, () -> this.rows.complete(this.jdbc, hub, List.of(message)).get(0))
+					? watch.end() : null;
 		}
 		catch (UncategorizedSQLException ex) {
 			if (ex.getCause() instanceof SQLException error && IN_FAILED_TRANSACTION.equals(error.getSQLState())) {

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -105,7 +106,7 @@ public final class JdbcProcessStore implements ProcessStore {
 
 	private final MessageRows messageRows;
 
-	private final CancellableRequests requests;
+	private final RequestRows requests;
 
 	private final MessageStore messages;
 
@@ -140,7 +141,9 @@ public final class JdbcProcessStore implements ProcessStore {
 		MessageKeys keys = new MessageKeys(tablePrefix + "MESSAGE", new KeyedMessages(clock));
 		this.batches = new PostgresqlBatches(dataSource, this.transaction, tablePrefix, keys, clock);
 		this.taken = new TakenRows(this.jdbc, this.table, clock, this.states, this.tombstones);
-		this.takes = new PostgresqlTakes(dataSource, this.transaction, this.table, clock);
+		this.requests = new RequestRows(tablePrefix + "REQUEST");
+		this.takes = new PostgresqlTakes(dataSource, this.transaction, this.table,
+				new PostgresqlRequests(dataSource, this.requests.table()), clock);
 		this.passivated = new PassivatedRows(this.jdbc, this.transaction, this.table, clock);
 		this.orphaned = new OrphanedRows(this.jdbc, this.transaction, this.table, clock);
 		this.removed = new RemovedRows(this.jdbc, this.transaction, this.table);
@@ -148,10 +151,9 @@ public final class JdbcProcessStore implements ProcessStore {
 				this.transaction.waits(), this.transaction.barrier());
 		this.joined = new JoinedWrites(dataSource, tablePrefix + "MESSAGE");
 		this.messageRows = new MessageRows(tablePrefix + "MESSAGE", this.states, keys,
-				new JournalRows(tablePrefix + "JOURNAL"));
+				new JournalRows(tablePrefix + "JOURNAL"), this.requests);
 		this.messages = new JdbcMessageStore(this.jdbc, this.transaction, applicationDataSource,
 				tablePrefix + "MESSAGE", this.messageRows, this.batches, this.watches, this.joined, clock);
-		this.requests = new CancellableRequests(tablePrefix + "MESSAGE", this.messageRows);
 		this.journal = new JdbcJournalStore(this, this.jdbc, this.transaction, this.states, this.messageRows);
 	}
 
@@ -160,7 +162,7 @@ public final class JdbcProcessStore implements ProcessStore {
 		List<TakeRequest> sorted = requests.stream().sorted(Comparator.comparing(TakeRequest::id)).toList();
 		Map<String, TakeResult> results = this.takes.tryTake(hub, sorted)
 			.orElseGet(() -> this.transaction.change(hub, sorted.stream().map(TakeRequest::id),
-					() -> this.taken.take(hub, sorted)));
+					() -> this.requests.addTo(this.jdbc, hub, this.taken.take(hub, sorted))));
 		return requests.stream().map((request) -> Objects.requireNonNull(results.get(request.id()))).toList();
 	}
 
@@ -258,20 +260,33 @@ public final class JdbcProcessStore implements ProcessStore {
 				}
 			});
 			this.tombstones.add(hub, others, now);
-			update(this.jdbc,
-					"DELETE FROM " + this.table
-							+ " WHERE PROCESS_ID = ? AND HUB_ID = ? AND INCARNATION = ? AND EPOCH = ?",
-					sorted.stream()
-						.filter((request) -> request.epoch() != 0)
-						.map((request) -> new Object[] { request.id(), hub, request.incarnation(), request.epoch() })
-						.toList());
-			cancelRequests(this.jdbc, hub,
-					ended.stream()
-						.filter((request) -> isRemovedBy(request, rows.get(request.id())))
-						.map(RemoveRequest::id)
-						.toList());
+			List<String> gone = new ArrayList<>(
+					delete(hub, sorted.stream().filter((request) -> request.epoch() != 0).toList()));
+			ended.stream()
+				.filter((request) -> isRemovedBy(request, rows.get(request.id())))
+				.forEach((request) -> gone.add(request.id()));
+			cancelRequests(this.jdbc, hub, gone);
 		});
 		return confirmed;
+	}
+
+	/**
+	 * Delete rows without leaving tombstones.
+	 * @return the ids of the deleted rows
+	 */
+	private List<String> delete(String hub, List<RemoveRequest> requests) {
+		if (requests.isEmpty()) {
+			return List.of();
+		}
+		Map<String, Row> rows = this.states.lock(this.jdbc, hub, requests.stream().map(RemoveRequest::id).toList());
+		List<String> ids = requests.stream()
+			.filter((request) -> rows.get(request.id()) instanceof Row row && row.incarnation() == request.incarnation()
+					&& row.epoch() == request.epoch())
+			.map(RemoveRequest::id)
+			.toList();
+		update(this.jdbc, "DELETE FROM " + this.table + " WHERE PROCESS_ID = ? AND HUB_ID = ?",
+				ids.stream().map((id) -> new Object[] { id, hub }).toList());
+		return ids;
 	}
 
 	/**
@@ -336,7 +351,7 @@ public final class JdbcProcessStore implements ProcessStore {
 	}
 
 	/**
-	 * Cancel the requests of processes that the current transaction has removed.
+	 * End the requests from and to processes that the current transaction has removed.
 	 */
 	private void cancelRequests(JdbcTemplate jdbc, String hub, Collection<String> ids) {
 		if (!ids.isEmpty()) {
@@ -344,7 +359,7 @@ public final class JdbcProcessStore implements ProcessStore {
 			if (jdbc == this.jdbc) {
 				new IndexedAccess(this.transaction).applyTo(jdbc);
 			}
-			this.requests.cancelAll(jdbc, hub, ids, this.clock.instant());
+			this.requests.onRemoved(jdbc, hub, ids);
 		}
 	}
 

@@ -150,7 +150,7 @@ final class JdbcStoreTransaction implements StoreTransaction {
 		}
 		BooleanSupplier save = () -> {
 			commit.changes().forEach((each) -> reportKey(hub, each.change()));
-			return this.messages.save(this.jdbc, hub, List.of(commit), true).get(0);
+			return this.messages.save(this.jdbc, hub, List.of(commit)).get(0);
 		};
 		boolean failFast = this.repeatable && commit.changes()
 			.stream()

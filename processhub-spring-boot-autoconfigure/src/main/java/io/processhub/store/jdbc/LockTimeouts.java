@@ -27,6 +27,7 @@ import io.processhub.store.EntryLockedException;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.NewMessage;
+import io.processhub.store.RequestChange;
 import io.processhub.store.jdbc.Dialect.Reset;
 import io.processhub.store.jdbc.Dialect.SessionSetting;
 
@@ -54,7 +55,7 @@ final class LockTimeouts {
 
 	private static final String TABLE_LOCKS = """
 			SELECT COUNT(*) > 0 FROM PG_LOCKS
-			WHERE LOCKTYPE = 'relation' AND RELATION IN (TO_REGCLASS(?), TO_REGCLASS(?), TO_REGCLASS(?))
+			WHERE LOCKTYPE = 'relation' AND RELATION IN (TO_REGCLASS(?), TO_REGCLASS(?), TO_REGCLASS(?), TO_REGCLASS(?))
 				AND DATABASE = (SELECT OID FROM PG_DATABASE WHERE DATNAME = CURRENT_DATABASE())
 				AND MODE IN ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')""";
 
@@ -65,6 +66,8 @@ final class LockTimeouts {
 	private final String messageTable;
 
 	private final String journalTable;
+
+	private final String requestTable;
 
 	private final Clock clock;
 
@@ -83,6 +86,7 @@ final class LockTimeouts {
 		this.processTable = tablePrefix + "PROCESS";
 		this.messageTable = tablePrefix + "MESSAGE";
 		this.journalTable = tablePrefix + "JOURNAL";
+		this.requestTable = tablePrefix + "REQUEST";
 		this.clock = clock;
 	}
 
@@ -157,7 +161,7 @@ final class LockTimeouts {
 	 */
 	private boolean isTableLocked() {
 		return this.dialect instanceof PostgresqlDialect && Boolean.TRUE.equals(this.jdbc.queryForObject(TABLE_LOCKS,
-				Boolean.class, this.processTable, this.messageTable, this.journalTable));
+				Boolean.class, this.processTable, this.messageTable, this.journalTable, this.requestTable));
 	}
 
 	void checkProcesses(String hub, Stream<String> ids) {
@@ -180,6 +184,11 @@ final class LockTimeouts {
 					.map(HandledMessage::id));
 		checkKeys(hub,
 				changes.get().filter(NewMessage.class::isInstance).map(NewMessage.class::cast).map(NewMessage::key));
+		check(this.requestTable, "REQUEST_ID", hub,
+				changes.get()
+					.filter((change) -> change instanceof RequestChange && !(change instanceof RequestChange.Open))
+					.map(RequestChange.class::cast)
+					.map(RequestChange::requestId));
 	}
 
 	/**
@@ -190,7 +199,7 @@ final class LockTimeouts {
 		if (!(this.dialect instanceof MysqlDialect) || !isFailingFast()) {
 			return;
 		}
-		String query = "(SELECT PHASE FROM " + table + " WHERE " + column + " = ? AND HUB_ID = ? FOR UPDATE NOWAIT)";
+		String query = "(SELECT HUB_ID FROM " + table + " WHERE " + column + " = ? AND HUB_ID = ? FOR UPDATE NOWAIT)";
 		List<?> all = values.toList();
 		for (int from = 0; from < all.size(); from += RowsById.BATCH_SIZE) {
 			List<?> some = all.subList(from, Math.min(from + RowsById.BATCH_SIZE, all.size()));

@@ -36,6 +36,7 @@ import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.MissingMessageException;
 import io.processhub.store.NewMessage;
+import io.processhub.store.RequestChange;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 
@@ -69,7 +70,7 @@ final class MessageRows {
 	 */
 	static final String IF_RETAINED = " AND DUE_AT + 0 > 0 AND PHASE + 0 = " + HANDLED;
 
-	private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
+	private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
 
 	/**
 	 * The number of small messages that share an {@code INSERT} in a large commit.
@@ -86,17 +87,24 @@ final class MessageRows {
 
 	private final JournalRows journal;
 
+	private final RequestRows requests;
+
 	/**
 	 * Whether the driver has run a batch without reporting its update counts, as that of
 	 * MariaDB can with {@code useBulkStmts}. Required messages are then looked up.
 	 */
 	private volatile boolean countsUnknown;
 
-	MessageRows(String table, StateRows states, MessageKeys keys, JournalRows journal) {
+	MessageRows(String table, StateRows states, MessageKeys keys, JournalRows journal, RequestRows requests) {
 		this.table = table;
 		this.states = states;
 		this.keys = keys;
 		this.journal = journal;
+		this.requests = requests;
+	}
+
+	RequestRows requests() {
+		return this.requests;
 	}
 
 	JournalRows journal() {
@@ -109,13 +117,12 @@ final class MessageRows {
 
 	/**
 	 * Save the state of processes, and in the same transaction insert their journal
-	 * entries and the messages that they have sent and remove those that they have
-	 * handled. A commit is skipped entirely unless its process is running under the same
-	 * epoch according to its row, and the row has not lost a save.
-	 * @param joined whether the transaction belongs to the application
+	 * entries and the messages that they have sent, remove those that they have handled,
+	 * and change their requests. A commit is skipped entirely unless its process is
+	 * running under the same epoch according to its row, and the row has not lost a save.
 	 * @return for each commit, whether it was accepted
 	 */
-	List<Boolean> save(JdbcTemplate jdbc, String hub, List<StateCommit> commits, boolean joined) {
+	List<Boolean> save(JdbcTemplate jdbc, String hub, List<StateCommit> commits) {
 		Map<String, StateRows.Row> rows = this.states.lock(jdbc, hub,
 				commits.stream().map((commit) -> commit.save().id()).toList());
 		List<Boolean> accepted = new ArrayList<>();
@@ -147,7 +154,8 @@ final class MessageRows {
 		this.journal.add(jdbc, hub,
 				only(NewMessage.class, changes).stream().filter(NewMessage::isJournalEntry).toList());
 		changes.removeIf(JournalRows::isEntry);
-		addAndCancelTimeouts(jdbc, hub, only(NewMessage.class, changes), joined);
+		this.requests.apply(jdbc, hub, only(RequestChange.class, changes));
+		add(jdbc, hub, only(NewMessage.class, changes));
 		return accepted;
 	}
 
@@ -162,31 +170,6 @@ final class MessageRows {
 
 	private static <T> List<T> only(Class<T> type, List<MessageChange> changes) {
 		return changes.stream().filter(type::isInstance).map(type::cast).toList();
-	}
-
-	/**
-	 * Insert messages, and delete the timeouts of the outcomes among them. A timeout is
-	 * deleted by its id, because InnoDB locks a gap for an absent key. A transaction of
-	 * the application keeps an elapsed timeout: the row may have been released since its
-	 * snapshot, in which case the deletion would fail the transaction.
-	 */
-	private void addAndCancelTimeouts(JdbcTemplate jdbc, String hub, List<NewMessage> messages, boolean joined) {
-		Map<String, Long> repliedAt = new TreeMap<>();
-		for (NewMessage message : messages) {
-			String key = message.cancelledKey();
-			if (key != null) {
-				repliedAt.put(key, message.sentAt().toEpochMilli());
-			}
-		}
-		List<Object[]> ids = new ArrayList<>();
-		RowsById.query(jdbc, "SELECT ID, DUE_AT, MESSAGE_KEY FROM " + this.table, "MESSAGE_KEY", IF_DELAYED, hub,
-				repliedAt.keySet(), (row) -> {
-					if (!joined || row.getLong(2) >= Objects.requireNonNull(repliedAt.get(row.getString(3)))) {
-						ids.add(new Object[] { row.getLong(1) });
-					}
-				});
-		JdbcProcessStore.update(jdbc, "DELETE FROM " + this.table + " WHERE ID = ?" + IF_DELAYED, ids);
-		add(jdbc, hub, messages);
 	}
 
 	void add(JdbcTemplate jdbc, String hub, List<NewMessage> messages) {
@@ -268,9 +251,10 @@ final class MessageRows {
 	 */
 	void reinsert(JdbcTemplate jdbc, String hub, long id) {
 		List<NewMessage> found = jdbc.query(
-				"SELECT PROCESS_ID, MESSAGE_KEY, NAME, BODY, SENT_AT, DUE_AT FROM " + this.table + " WHERE ID = ?",
+				"SELECT PROCESS_ID, MESSAGE_KEY, NAME, BODY, SENT_AT, DUE_AT, REQUEST_ID FROM " + this.table
+						+ " WHERE ID = ?",
 				(row, number) -> new NewMessage(row.getString(1), row.getString(2), row.getString(3), row.getBytes(4),
-						Instant.ofEpochMilli(row.getLong(5)), time(row, 6)),
+						Instant.ofEpochMilli(row.getLong(5)), time(row, 6), row.getString(7)),
 				id);
 		if (!found.isEmpty()) {
 			jdbc.update("DELETE FROM " + this.table + " WHERE ID = ?", id);
@@ -280,7 +264,7 @@ final class MessageRows {
 
 	private String insertStatement() {
 		return "INSERT INTO " + this.table + " (HUB_ID, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, "
-				+ "SENT_AT, FORMAT, ATTEMPTS) VALUES " + VALUES;
+				+ "SENT_AT, REQUEST_ID, FORMAT, ATTEMPTS) VALUES " + VALUES;
 	}
 
 	static int phase(NewMessage message) {
@@ -293,7 +277,7 @@ final class MessageRows {
 	private static Object[] values(String hub, NewMessage message) {
 		return new Object[] { hub, message.processId(), phase(message), time(message.dueAt()),
 				new SqlParameterValue(Types.VARCHAR, message.key()), message.name(), message.body(),
-				message.sentAt().toEpochMilli() };
+				message.sentAt().toEpochMilli(), new SqlParameterValue(Types.VARCHAR, message.requestId()) };
 	}
 
 	/**
@@ -357,10 +341,9 @@ final class MessageRows {
 
 	/**
 	 * Replace messages with their outcomes, unless they have been handled or deleted.
-	 * @param joined whether the transaction belongs to the application
 	 * @return for each message, whether it was replaced
 	 */
-	List<Boolean> complete(JdbcTemplate jdbc, String hub, List<CompletedMessage> messages, boolean joined) {
+	List<Boolean> complete(JdbcTemplate jdbc, String hub, List<CompletedMessage> messages) {
 		// Lock processes before messages, as save() does, to avoid deadlocks
 		List<String> fenced = messages.stream()
 			.filter((each) -> each.epoch() != 0)
@@ -381,8 +364,7 @@ final class MessageRows {
 			}
 		}
 		remove(jdbc, accepted.stream().map(CompletedMessage::message).toList());
-		addAndCancelTimeouts(jdbc, hub,
-				accepted.stream().map(CompletedMessage::outcome).filter(Objects::nonNull).toList(), joined);
+		add(jdbc, hub, accepted.stream().map(CompletedMessage::outcome).filter(Objects::nonNull).toList());
 		return results;
 	}
 

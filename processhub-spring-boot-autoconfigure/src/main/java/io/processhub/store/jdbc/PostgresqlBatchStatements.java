@@ -61,18 +61,13 @@ final class PostgresqlBatchStatements {
 	private static final String IF_UNHANDLED = " AND HUB_ID || '' = ? AND PHASE + 0 <> " + MessageRows.HANDLED;
 
 	private static final String ADD = """
-			INSERT INTO %1$sMESSAGE (HUB_ID, FORMAT, ATTEMPTS, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, SENT_AT)
-			SELECT ?, ?, 0, RECIPIENT, PHASE, DUE_AT, KEY, NAME, BODY, SENT_AT
-			FROM UNNEST(?::TEXT[], ?::TEXT[], ?::INT8[], ?::INT8[], ?::TEXT[], ?::TEXT[], ?::BYTEA[], ?::INT8[])
-			WITH ORDINALITY U (OWNER, RECIPIENT, PHASE, DUE_AT, KEY, NAME, BODY, SENT_AT, N)
+			INSERT INTO %1$sMESSAGE (HUB_ID, FORMAT, ATTEMPTS, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, SENT_AT,
+				REQUEST_ID)
+			SELECT ?, ?, 0, RECIPIENT, PHASE, DUE_AT, KEY, NAME, BODY, SENT_AT, REQUEST_ID
+			FROM UNNEST(?::TEXT[], ?::TEXT[], ?::INT8[], ?::INT8[], ?::TEXT[], ?::TEXT[], ?::BYTEA[], ?::INT8[], ?::TEXT[])
+				WITH ORDINALITY U (OWNER, RECIPIENT, PHASE, DUE_AT, KEY, NAME, BODY, SENT_AT, REQUEST_ID, N)
 			WHERE %4$s ORDER BY N
 			ON CONFLICT (MESSAGE_KEY, HUB_ID) WHERE MESSAGE_KEY IS NOT NULL DO NOTHING""";
-
-	private static final String CANCEL = """
-			DELETE FROM %1$sMESSAGE
-			WHERE MESSAGE_KEY = ANY (ARRAY(SELECT KEY FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::TEXT[]))
-			U (OWNER, KEY) WHERE %4$s))
-			AND MESSAGE_KEY IS NOT NULL AND HUB_ID || '' = ? AND PHASE + 0 =\s""" + MessageRows.DELAYED;
 
 	private static final String IF_SAVED = "OWNER = ANY (ARRAY(SELECT ID FROM SAVED))";
 
@@ -132,7 +127,9 @@ final class PostgresqlBatchStatements {
 				.filter(parts::contains)
 				.map((removal) -> "SELECT ID::TEXT FROM " + removal.alias)
 				.collect(Collectors.joining(" UNION ALL "));
-			case CANCEL -> format(CANCEL, IF_SAVED, "");
+			case OPEN_REQUESTS -> format(PostgresqlRequests.OPEN, IF_SAVED, "");
+			case CHANGE_REQUESTS -> format(PostgresqlRequests.CHANGE, IF_SAVED, "");
+			case CLOSE_REQUESTS -> format(PostgresqlRequests.CLOSE, IF_SAVED, "");
 			case ADD -> format(ADD, IF_SAVED + (parts.contains(Part.DELETE) ? AFTER_DELETE : ""), "") + " RETURNING 1";
 			case JOURNAL -> new JournalRows(this.prefix + "JOURNAL").insertFromArrays(IF_SAVED);
 		};
@@ -178,9 +175,19 @@ final class PostgresqlBatchStatements {
 		COMPLETE("SAVED"),
 
 		/**
-		 * Deletes the timeouts of requests that have an outcome.
+		 * Inserts requests.
 		 */
-		CANCEL("CANCELLED"),
+		OPEN_REQUESTS("OPENED"),
+
+		/**
+		 * Updates requests.
+		 */
+		CHANGE_REQUESTS("CHANGED"),
+
+		/**
+		 * Deletes requests.
+		 */
+		CLOSE_REQUESTS("CLOSED"),
 
 		/**
 		 * Inserts messages.

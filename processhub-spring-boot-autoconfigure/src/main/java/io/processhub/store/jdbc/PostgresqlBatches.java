@@ -33,6 +33,7 @@ import io.processhub.store.CompletedMessage;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.KeyedMessages;
 import io.processhub.store.NewMessage;
+import io.processhub.store.RequestChange;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
 import io.processhub.store.jdbc.PostgresqlBatchStatements.Part;
@@ -101,15 +102,21 @@ final class PostgresqlBatches {
 
 	private boolean fitsIntoOneStatement(List<StateCommit> commits) {
 		Set<String> ids = new HashSet<>();
+		Set<String> requestIds = new HashSet<>();
 		long size = 0;
 		for (StateCommit commit : commits) {
 			ids.add(commit.save().id());
 			size += length(commit.save().state().state()) + length(commit.save().state().calls());
 			for (StateCommit.Change change : commit.changes()) {
-				if (this.keys.isReplacement(change.change())) {
+				if (this.keys.isReplacement(change.change())
+						|| (change.change() instanceof RequestChange request && !requestIds.add(request.requestId()))) {
 					return false;
 				}
-				size += (change.change() instanceof NewMessage message) ? message.body().length : 0;
+				size += switch (change.change()) {
+					case NewMessage message -> message.body().length;
+					case RequestChange.Accept request -> request.body().length;
+					default -> 0;
+				};
 			}
 		}
 		// One statement cannot update a row twice
@@ -140,6 +147,7 @@ final class PostgresqlBatches {
 			.value(hub);
 		List<Owned<NewMessage>> sent = changes(commits, NewMessage.class);
 		bindHandled(parts, parameters, null, handled);
+		PostgresqlRequests.bind(parts, parameters, hub, changes(commits, RequestChange.class));
 		bindSent(parts, parameters, hub, sent);
 		List<NewMessage> entries = JournalRows.entriesOf(commits);
 		if (!entries.isEmpty()) {
@@ -301,18 +309,8 @@ final class PostgresqlBatches {
 		}
 	}
 
-	/**
-	 * Add the parts that cancel timeouts and insert messages.
-	 */
 	private static void bindSent(Set<Part> parts, ArrayParameters parameters, String hub,
 			List<Owned<NewMessage>> changes) {
-		List<Owned<NewMessage>> outcomes = changes.stream()
-			.filter((each) -> each.change().cancelledKey() != null)
-			.toList();
-		if (!outcomes.isEmpty()) {
-			parts.add(Part.CANCEL);
-			parameters.texts(outcomes, Owned::owner).texts(outcomes, (each) -> each.change().cancelledKey()).value(hub);
-		}
 		if (!changes.isEmpty()) {
 			parts.add(Part.ADD);
 			bindNew(parameters, hub, changes);
@@ -330,7 +328,8 @@ final class PostgresqlBatches {
 			.texts(messages, NewMessage::key)
 			.texts(messages, NewMessage::name)
 			.binaries(messages, NewMessage::body)
-			.numbers(messages, (message) -> millis(message.sentAt()));
+			.numbers(messages, (message) -> millis(message.sentAt()))
+			.texts(messages, NewMessage::requestId);
 	}
 
 	private static @Nullable Long millis(@Nullable Instant time) {
@@ -341,7 +340,7 @@ final class PostgresqlBatches {
 	 * A message change, and the id of the saved process or completed message on which the
 	 * change depends.
 	 */
-	private record Owned<T>(String owner, T change) {
+	record Owned<T>(String owner, T change) {
 
 		static <T> List<Owned<T>> byNoProcess(List<T> changes) {
 			return changes.stream().map((change) -> new Owned<>("", change)).toList();

@@ -17,6 +17,7 @@ import javax.sql.DataSource;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
+import io.processhub.store.TakenRequests;
 
 /**
  * Takes a batch of rows on PostgreSQL with a single statement, if each row is either
@@ -58,7 +59,11 @@ final class PostgresqlTakes {
 
 	private final PostgresqlStatement take;
 
-	PostgresqlTakes(DataSource dataSource, ReadCommittedTransactions transaction, String table, Clock clock) {
+	private final PostgresqlRequests requests;
+
+	PostgresqlTakes(DataSource dataSource, ReadCommittedTransactions transaction, String table,
+			PostgresqlRequests requests, Clock clock) {
+		this.requests = requests;
 		this.transaction = transaction;
 		this.clock = clock;
 		this.take = new PostgresqlStatement(dataSource, transaction.locks(), String.format(Locale.ROOT, TAKE, table,
@@ -76,10 +81,13 @@ final class PostgresqlTakes {
 		}
 		ArrayParameters parameters = parameters(hub, requests);
 		Map<String, TakeResult> results = new HashMap<>();
-		this.transaction.executeSingle(
-				() -> this.take.query(parameters, (row) -> results.put(row.getString(1), new TakeResult(row.getLong(2),
-						false, new StoredState(row.getInt(3), row.getBytes(4), row.getBytes(5)), row.getBoolean(6)))));
-		return results.isEmpty() ? Optional.empty() : Optional.of(results);
+		Map<String, TakenRequests> taken = new HashMap<>();
+		this.transaction
+			.executeSingle(() -> this.take.query(parameters,
+					(row) -> results.put(row.getString(1), new TakeResult(row.getLong(2), false,
+							new StoredState(row.getInt(3), row.getBytes(4), row.getBytes(5)), row.getBoolean(6))),
+					this.requests.read(hub, requests, taken)));
+		return results.isEmpty() ? Optional.empty() : Optional.of(RequestRows.merge(results, taken));
 	}
 
 	private ArrayParameters parameters(String hub, List<TakeRequest> requests) {

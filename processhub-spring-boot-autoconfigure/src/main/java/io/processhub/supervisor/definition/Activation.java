@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.processhub.HubNode;
 import io.processhub.directory.StoredSpec;
 import io.processhub.process.ProcessStart;
+import io.processhub.store.TakenRequests;
 import io.processhub.supervisor.persistence.StatePersistence;
 
 /**
@@ -28,16 +29,19 @@ import io.processhub.supervisor.persistence.StatePersistence;
  * @param cause the reason for the start
  * @param previousNode the node that the process comes from, or {@code null} if there is
  * none or it is unknown
+ * @param requests the requests that were loaded from the store with the state
  */
 public record Activation(StoredSpec spec, ProcessType type, long epoch, long token, byte @Nullable [] handover,
-		Replica replica, int restarts, StateSource source, ProcessStart cause, @Nullable HubNode previousNode) {
+		Replica replica, int restarts, StateSource source, ProcessStart cause, @Nullable HubNode previousNode,
+		TakenRequests requests) {
 
 	/**
 	 * Create the activation of a new process whose state was not loaded from a store.
 	 */
 	public Activation(StoredSpec spec, ProcessType type, long epoch, long token, byte @Nullable [] handover,
 			Replica replica, int restarts) {
-		this(spec, type, epoch, token, handover, replica, restarts, StateSource.HANDOVER, ProcessStart.CREATED, null);
+		this(spec, type, epoch, token, handover, replica, restarts, StateSource.HANDOVER, ProcessStart.CREATED, null,
+				TakenRequests.NONE);
 	}
 
 	/**
@@ -72,17 +76,22 @@ public record Activation(StoredSpec spec, ProcessType type, long epoch, long tok
 
 	private Activation with(byte @Nullable [] handover, StateSource source) {
 		return new Activation(this.spec, this.type, this.epoch, this.token, handover, this.replica, this.restarts,
-				source, this.cause, this.previousNode);
+				source, this.cause, this.previousNode, this.requests);
+	}
+
+	public Activation withRequests(TakenRequests requests) {
+		return new Activation(this.spec, this.type, this.epoch, this.token, this.handover, this.replica, this.restarts,
+				this.source, this.cause, this.previousNode, requests);
 	}
 
 	public Activation withCause(ProcessStart cause) {
 		return new Activation(this.spec, this.type, this.epoch, this.token, this.handover, this.replica, this.restarts,
-				this.source, cause, this.previousNode);
+				this.source, cause, this.previousNode, this.requests);
 	}
 
 	public Activation withPreviousNode(@Nullable HubNode previousNode) {
 		return new Activation(this.spec, this.type, this.epoch, this.token, this.handover, this.replica, this.restarts,
-				this.source, this.cause, previousNode);
+				this.source, this.cause, previousNode, this.requests);
 	}
 
 	/**

@@ -75,11 +75,11 @@ public record OnDemand(String pattern, @Nullable Duration idle, @Nullable Durati
 	 * @param idle the idle time of other processes
 	 * @param now the current time in epoch milliseconds
 	 */
-	public static Duration idleTimeAfterWake(Duration idle, Reminders reminders, long now) {
+	public static Duration idleTimeAfterWake(Duration idle, Reminders reminders, boolean hasOpenRequests, long now) {
 		if (reminders.isAnyDueBy(now + EXPECTED_WITHIN.toMillis())) {
 			return idle;
 		}
-		Duration shortened = reminders.hasOpenRequests() ? EXPECTED_WITHIN : IDLE_AFTER_WAKE;
+		Duration shortened = hasOpenRequests ? EXPECTED_WITHIN : IDLE_AFTER_WAKE;
 		return (shortened.compareTo(idle) < 0) ? shortened : idle;
 	}
 

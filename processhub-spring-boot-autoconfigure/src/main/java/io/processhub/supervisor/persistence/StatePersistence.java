@@ -17,6 +17,7 @@ import io.processhub.state.PendingMessage;
 import io.processhub.state.PersistenceSettings;
 import io.processhub.state.Reminder;
 import io.processhub.state.Snapshot;
+import io.processhub.store.TakenRequests;
 
 /**
  * Persists the state of one process according to its durability mode. With the default
@@ -200,6 +201,20 @@ public abstract sealed class StatePersistence permits VolatilePersistence, Durab
 	 */
 	public @Nullable StoreCommits storeCommits() {
 		return null;
+	}
+
+	/**
+	 * Return the requests of the process, of which only a {@code STORE} process has any.
+	 * The caller must hold the monitor of the cell.
+	 */
+	public ProcessRequests requests() {
+		return ProcessRequests.NONE;
+	}
+
+	/**
+	 * Replace the requests with those that have been loaded from the store.
+	 */
+	public void loadRequests(TakenRequests taken) {
 	}
 
 	/**

@@ -22,6 +22,7 @@ import io.processhub.state.Snapshot;
 import io.processhub.store.HandledMessage;
 import io.processhub.store.MessageChange;
 import io.processhub.store.NewMessage;
+import io.processhub.store.RequestChange;
 
 /**
  * Tracks what a {@code STORE} process commits together with its snapshot: the durable
@@ -104,7 +105,9 @@ public final class StoreCommits {
 			if (this.messages.isEmpty()) {
 				this.messages = new LinkedHashSet<>();
 			}
-			this.messages.add(message);
+			if (this.messages.add(message) && message.change() instanceof RequestChange change) {
+				this.persistence.requestsForChange().add(change);
+			}
 		}
 		return message;
 	}
@@ -168,15 +171,6 @@ public final class StoreCommits {
 	}
 
 	/**
-	 * Return the number of snapshots that have been taken for a commit.
-	 */
-	public long snapshots() {
-		synchronized (this.cell) {
-			return this.persistence.gate().lastSequence();
-		}
-	}
-
-	/**
 	 * Return the removal that a cancellation of a key has added to the next commit.
 	 * @return {@code null} if there is none, or if that commit also reuses the key
 	 */
@@ -203,7 +197,12 @@ public final class StoreCommits {
 	 */
 	void settle(List<PendingMessage> settled, boolean committed) {
 		synchronized (this.cell) {
-			settled.forEach(this.messages::remove);
+			for (PendingMessage message : settled) {
+				this.messages.remove(message);
+				if (message.change() instanceof RequestChange change) {
+					this.persistence.requestsForChange().settle(change, committed && message.markCommitted());
+				}
+			}
 			if (this.messages.isEmpty()) {
 				this.messages = Collections.emptySet();
 			}

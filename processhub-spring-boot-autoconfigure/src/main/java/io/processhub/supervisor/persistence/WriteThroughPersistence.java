@@ -24,6 +24,7 @@ import io.processhub.state.PendingMessage;
 import io.processhub.state.Reminder;
 import io.processhub.state.Snapshot;
 import io.processhub.state.WorkStatus;
+import io.processhub.store.TakenRequests;
 import io.processhub.supervisor.persistence.MessageOutput.Source;
 import io.processhub.time.HubScheduler;
 import io.processhub.work.Worker;
@@ -83,6 +84,11 @@ final class WriteThroughPersistence extends DurablePersistence {
 	 * monitor of the cell.
 	 */
 	private boolean workRecorded;
+
+	/**
+	 * Guarded by the monitor of the cell.
+	 */
+	private ProcessRequests requests = ProcessRequests.NONE;
 
 	WriteThroughPersistence(CellHandle cell, boolean stored) {
 		super(cell);
@@ -532,6 +538,23 @@ final class WriteThroughPersistence extends DurablePersistence {
 			}
 		}
 		return this.commits;
+	}
+
+	@Override
+	public ProcessRequests requests() {
+		return this.requests;
+	}
+
+	ProcessRequests requestsForChange() {
+		if (this.requests == ProcessRequests.NONE) {
+			this.requests = new ProcessRequests(TakenRequests.NONE);
+		}
+		return this.requests;
+	}
+
+	@Override
+	public void loadRequests(TakenRequests taken) {
+		this.requests = taken.isEmpty() ? ProcessRequests.NONE : new ProcessRequests(taken);
 	}
 
 	@Override

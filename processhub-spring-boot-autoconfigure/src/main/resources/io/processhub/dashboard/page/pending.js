@@ -27,15 +27,15 @@ function cause({ id, reason, error, attempts, dueAt, requestId, runningMillis },
 		paragraph("quiet ids", [attempts > 0 && `Failed attempts: ${count(attempts)}`, `Message ${id}`, requestId && `Request ${requestId}`].filter(Boolean).join(" · "))];
 }
 
-export function requests({ requests: all, time: now }) {
+export function requests({ requests: all, openRequests, time: now }) {
 	const urgency = ({ message }) => BY_URGENCY.indexOf(message?.status);
-	const missing = (id) => id ? `The message of request ${id} was not found. The request has just made progress, or is too deep in a long queue.`
-		: "The requests of a large fan-out are only counted. Their messages are on the pages Tasks and Messages.";
-	return all.length > 0 && [heading("Open requests", all.length > SHOWN_REQUESTS && `The ${SHOWN_REQUESTS} most urgent of ${count(all.length)}`),
-		...all.toSorted((one, other) => urgency(one) - urgency(other)).slice(0, SHOWN_REQUESTS).map(({ id, name, recipient, ageMillis, timeoutReported, message }) =>
-			item(message?.status ?? "open", [element("strong", {}, name), recipient ? element("span", {}, "to ", processLink(recipient)) : null,
-				timeoutReported ? pill("dead", "timed out") : null, quiet(`open for ${elapsed(ageMillis)}`)],
-			message ? cause(message, now) : paragraph("quiet", missing(id))))];
+	const progress = ({ id, status }) => status === "awaiting-result" ? "The recipient has handled the request, but has not completed yet."
+		: status === "checkpointed" ? "The recipient has committed a checkpoint while handling the request." : `Request ${id} has just made progress.`;
+	return all.length > 0 && [heading("Open requests", openRequests > SHOWN_REQUESTS && `${SHOWN_REQUESTS} of ${count(openRequests)}`),
+		...all.toSorted((one, other) => urgency(one) - urgency(other)).slice(0, SHOWN_REQUESTS).map(({ id, name, recipient, status, ageMillis, deadline, timeoutReported, message }) =>
+			item(message?.status ?? "open", [element("strong", {}, name), element("span", {}, "to ", processLink(recipient)),
+				timeoutReported ? pill("dead", "timed out") : null, quiet(`open for ${elapsed(ageMillis)}`), deadline ? quiet(`timeout: ${due(deadline, now)}`) : null],
+			message ? cause(message, now) : paragraph("quiet", progress({ id, status }))))];
 }
 
 export function messages({ id, messages: all, moreMessages, time: now }) {

@@ -45,7 +45,7 @@ class TourProcess {
 	@OnReply
 	void booked(Reserve reserve, Ticket ticket, ProcessContext context) {
 		this.price += ticket.price();
-		if (context.openRequests() == 0) {
+		if (context.openRequests("show") == 0) {
 			context.complete(this.price);
 		}
 	}

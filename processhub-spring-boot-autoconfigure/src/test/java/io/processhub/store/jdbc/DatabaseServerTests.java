@@ -85,7 +85,8 @@ class DatabaseServerTests {
 			jdbc.execute("VACUUM ANALYZE PROCESSHUB_MESSAGE");
 			MessageQueues queues = new MessageQueues(jdbc, "PROCESSHUB_MESSAGE");
 			MessageRows rows = new MessageRows("PROCESSHUB_MESSAGE", new StateRows("", Clock.systemUTC()),
-					new MessageKeys("PROCESSHUB_MESSAGE", new KeyedMessages(Clock.systemUTC())), new JournalRows(""));
+					new MessageKeys("PROCESSHUB_MESSAGE", new KeyedMessages(Clock.systemUTC())), new JournalRows(""),
+					new RequestRows(""));
 			LongSupplier rowsRead = () -> jdbc.queryForObject(
 					"SELECT SUM(PG_STAT_GET_XACT_TUPLES_RETURNED(OID)) FROM PG_CLASS WHERE RELNAME LIKE 'processhub_message%'",
 					Long.class);

@@ -140,16 +140,12 @@ class PostgresqlBatchesTests {
 	@ValueSource(booleans = { false, true })
 	void everyCombinationOfChangesIsApplied(boolean withState) {
 		MessageStore messages = this.store.messages();
-		String timeout = NewMessage.TIMEOUT_KEY_PREFIX + 1;
-		String outcome = NewMessage.OUTCOME_KEY_PREFIX + 1;
 		long revision = 0;
 		for (List<String> removed : List.of(List.of("deleted"), List.of("kept"), List.of("deleted", "kept"))) {
-			for (String sent : Arrays.asList(null, "sent", outcome)) {
+			for (String sent : Arrays.asList(null, "sent")) {
 				this.jdbc.execute("DELETE FROM PROCESSHUB_MESSAGE");
 				messages.add(HUB, removed.stream().map(PostgresqlBatchesTests::message).toList());
-				messages.add(HUB,
-						List.of(new NewMessage("a", timeout, "Text", new byte[1], Instant.EPOCH, Instant.EPOCH)));
-				// Remove the receipts of the two commits above
+				// Remove the receipt of the commit above
 				this.jdbc.execute("DELETE FROM PROCESSHUB_MESSAGE WHERE MESSAGE_KEY LIKE 'processhub.commit:%'");
 				List<CompletedMessage> completed = waiting().stream()
 					.map((each) -> new CompletedMessage(
@@ -166,10 +162,7 @@ class PostgresqlBatchesTests {
 				assertThat(waiting()).extracting(StoredMessage::key).isEqualTo(Stream.ofNullable(sent).toList());
 				assertThat(this.jdbc.queryForList(
 						"SELECT MESSAGE_KEY FROM PROCESSHUB_MESSAGE WHERE PHASE <> 0 ORDER BY ID", String.class))
-					.isEqualTo(
-							Stream.of(removed.contains("kept") ? "kept" : null, outcome.equals(sent) ? null : timeout)
-								.filter(Objects::nonNull)
-								.toList());
+					.isEqualTo(removed.contains("kept") ? List.of("kept") : List.of());
 			}
 		}
 	}

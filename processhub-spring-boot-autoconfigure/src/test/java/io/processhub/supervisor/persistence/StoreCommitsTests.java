@@ -55,13 +55,6 @@ class StoreCommitsTests {
 	}
 
 	@Test
-	void checkpointCountsAsASnapshot() {
-		long before = this.cell.commits().snapshots();
-		this.cell.checkpoint("changed");
-		assertThat(this.cell.commits().snapshots()).isEqualTo(before + 1);
-	}
-
-	@Test
 	void excludedMessageIsNotCommitted() {
 		PendingMessage message = this.cell.send(null);
 		this.cell.commits().exclude(message);

@@ -57,7 +57,7 @@ enum Migration {
 	/**
 	 * Moves open requests to their own table.
 	 */
-	REQUESTS(5),
+	REQUESTS(5, RequestConversion::new),
 
 	/**
 	 * Adds the columns by which messages are counted and filtered.

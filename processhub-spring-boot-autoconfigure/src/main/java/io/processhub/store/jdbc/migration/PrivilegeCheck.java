@@ -19,8 +19,8 @@ import io.processhub.logging.ErrorText;
  */
 final class PrivilegeCheck {
 
-	private static final List<String> TABLES = List.of("PROCESS", "MESSAGE", "JOURNAL", "NODE", "MEMBER_LIST",
-			"TRANSACTION");
+	private static final List<String> TABLES = List.of("PROCESS", "MESSAGE", "REQUEST", "JOURNAL", "NODE",
+			"MEMBER_LIST", "TRANSACTION");
 
 	private PrivilegeCheck() {
 	}
