@@ -54,7 +54,7 @@ final class FailedMessages {
 		lock(hub, phase, ids, "PROCESS_ID", (row) -> recipients.put(row.getLong(1), row.getString(2)));
 		if (!recipients.isEmpty()) {
 			this.jdbc.update(
-					"UPDATE " + RowsById.forLocking(this.jdbc, this.table) + " SET PHASE = " + MessageRows.WAITING
+					"UPDATE " + RowsById.forLocking(this.jdbc, this.table) + " SET STATUS = " + MessageRows.WAITING
 							+ ", DUE_AT = NULL, ATTEMPTS = 0 WHERE ID IN ("
 							+ String.join(", ", Collections.nCopies(recipients.size(), "?")) + ")",
 					recipients.keySet().toArray());
@@ -94,7 +94,7 @@ final class FailedMessages {
 
 	private void lock(String hub, int phase, List<Long> ids, String column, RowCallbackHandler handler) {
 		RowsById.query(this.jdbc, "SELECT ID, " + column + " FROM " + RowsById.forLocking(this.jdbc, this.table), "ID",
-				"AND PHASE + 0 = " + phase + " ORDER BY ID FOR UPDATE", hub, ids.stream().sorted().toList(), handler);
+				"AND STATUS + 0 = " + phase + " ORDER BY ID FOR UPDATE", hub, ids.stream().sorted().toList(), handler);
 	}
 
 }

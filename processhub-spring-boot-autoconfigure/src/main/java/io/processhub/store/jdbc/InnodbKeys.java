@@ -46,7 +46,7 @@ final class InnodbKeys implements TransactionSynchronization {
 
 	private static final Log logger = EscapingLog.of(InnodbKeys.class);
 
-	private static final String IF_CANCELLED = " WHERE ID = ? AND DUE_AT + 0 = 0 AND PHASE + 0 = "
+	private static final String IF_CANCELLED = " WHERE ID = ? AND DUE_AT + 0 = 0 AND STATUS + 0 = "
 			+ MessageRows.HANDLED;
 
 	/**
@@ -97,12 +97,12 @@ final class InnodbKeys implements TransactionSynchronization {
 		if (this.inserted.contains(key)) {
 			return deleteByKey.getAsBoolean();
 		}
-		String phases = " AND PHASE + 0 IN (" + MessageRows.DELAYED + ", " + MessageRows.HANDLED + ")";
+		String phases = " AND STATUS + 0 IN (" + MessageRows.DELAYED + ", " + MessageRows.HANDLED + ")";
 		Set<Long> tried = new HashSet<>();
 		// Look again after a miss, because another transaction may have replaced the row
 		for (Long id = findCommitted(key, phases); id != null && tried.add(id); id = findCommitted(key, phases)) {
 			if (this.jdbc.update(
-					"UPDATE " + this.table + " SET PHASE = " + MessageRows.HANDLED
+					"UPDATE " + this.table + " SET STATUS = " + MessageRows.HANDLED
 							+ ", DUE_AT = 0, BODY = NULL, LAST_ERROR = NULL WHERE ID = ?" + MessageRows.IF_DELAYED,
 					id) > 0) {
 				this.cancelled.put(key, id);
@@ -144,7 +144,7 @@ final class InnodbKeys implements TransactionSynchronization {
 	 */
 	private boolean reuse(long id, NewMessage message) {
 		return message.dueAt() != null && this.jdbc.update(
-				"UPDATE " + this.table + " SET PHASE = " + MessageRows.DELAYED
+				"UPDATE " + this.table + " SET STATUS = " + MessageRows.DELAYED
 						+ ", PROCESS_ID = ?, DUE_AT = ?, NAME = ?, BODY = ?, SENT_AT = ?, FORMAT = "
 						+ MessageRows.FORMAT + IF_CANCELLED + " AND ATTEMPTS = 0",
 				message.processId(), MessageRows.time(message.dueAt()), message.name(), message.body(),

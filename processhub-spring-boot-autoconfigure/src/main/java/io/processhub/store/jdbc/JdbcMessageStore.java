@@ -57,11 +57,11 @@ import io.processhub.store.UncertainCommitException;
 final class JdbcMessageStore implements MessageStore {
 
 	/**
-	 * The start of the condition on {@code PHASE} in a statement that selects a row by
+	 * The start of the condition on {@code STATUS} in a statement that selects a row by
 	 * its primary key. Adding 0 prevents a database with stale statistics from using an
-	 * index on {@code PHASE} instead of the primary key.
+	 * index on {@code STATUS} instead of the primary key.
 	 */
-	private static final String AND_PHASE = " AND PHASE + 0 ";
+	private static final String AND_STATUS = " AND STATUS + 0 ";
 
 	private static final int MAX_LARGE_PER_READ = 4;
 
@@ -269,8 +269,8 @@ final class JdbcMessageStore implements MessageStore {
 	public Optional<String> repeat(String hub, long id) {
 		Optional<String> recipient = change(hub, id, () -> {
 			int changed = this.jdbc.update(
-					"UPDATE " + this.table + " SET PHASE = ?, DUE_AT = NULL, ATTEMPTS = 0 WHERE ID = ? AND HUB_ID = ?"
-							+ AND_PHASE + "IN (?, ?)",
+					"UPDATE " + this.table + " SET STATUS = ?, DUE_AT = NULL, ATTEMPTS = 0 WHERE ID = ? AND HUB_ID = ?"
+							+ AND_STATUS + "IN (?, ?)",
 					MessageRows.WAITING, id, hub, MessageRows.DELAYED, MessageRows.FAILED);
 			return Optional.ofNullable((changed > 0) ? this.jdbc
 				.queryForObject("SELECT PROCESS_ID FROM " + this.table + " WHERE ID = ?", String.class, id) : null);
@@ -302,7 +302,7 @@ final class JdbcMessageStore implements MessageStore {
 	public boolean drop(String hub, long id) {
 		return change(hub, id,
 				() -> this.jdbc.update(
-						"DELETE FROM " + this.table + " WHERE ID = ? AND HUB_ID = ?" + AND_PHASE + "<> ?", id, hub,
+						"DELETE FROM " + this.table + " WHERE ID = ? AND HUB_ID = ?" + AND_STATUS + "<> ?", id, hub,
 						MessageRows.HANDLED)) > 0;
 	}
 
@@ -337,8 +337,8 @@ final class JdbcMessageStore implements MessageStore {
 		change(hub, id,
 				() -> this.jdbc.update(
 						"UPDATE " + this.table
-								+ " SET PHASE = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, ATTEMPTS = ?, LAST_ERROR = ?, "
-								+ "MESSAGE_KEY = ? WHERE ID = ?" + AND_PHASE + "= " + MessageRows.WAITING
+								+ " SET STATUS = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, ATTEMPTS = ?, LAST_ERROR = ?, "
+								+ "MESSAGE_KEY = ? WHERE ID = ?" + AND_STATUS + "= " + MessageRows.WAITING
 								+ MessageStamps.condition(this.jdbc),
 						MessageRows.FAILED, message.processId(), message.name(), message.body(), attempts, error,
 						new SqlParameterValue(Types.VARCHAR, message.key()), id, stamp));
@@ -468,7 +468,7 @@ final class JdbcMessageStore implements MessageStore {
 		return this.access.read(() -> {
 			Map<Long, String> errors = new HashMap<>();
 			RowsById.query(this.jdbc, "SELECT ID, LAST_ERROR FROM " + this.table, "ID",
-					AND_PHASE + "= " + MessageRows.WAITING, hub, ids,
+					AND_STATUS + "= " + MessageRows.WAITING, hub, ids,
 					(row) -> errors.put(row.getLong(1), Objects.requireNonNullElse(row.getString(2), "")));
 			return errors;
 		});
@@ -481,7 +481,7 @@ final class JdbcMessageStore implements MessageStore {
 			.add(new Object[] { new SqlParameterValue(Types.VARCHAR, error.isEmpty() ? null : error), id }));
 		this.access.change(() -> {
 			this.locks.checkMessages(hub, errors.keySet().stream());
-			return this.jdbc.batchUpdate("UPDATE " + this.table + " SET LAST_ERROR = ? WHERE ID = ?" + AND_PHASE + "= "
+			return this.jdbc.batchUpdate("UPDATE " + this.table + " SET LAST_ERROR = ? WHERE ID = ?" + AND_STATUS + "= "
 					+ MessageRows.WAITING, arguments);
 		});
 	}
@@ -491,7 +491,7 @@ final class JdbcMessageStore implements MessageStore {
 		this.access.change(() -> {
 			this.locks.checkMessages(hub, Stream.of(id));
 			return this.jdbc.update("UPDATE " + this.table + " SET LAST_ERROR = ? WHERE ID = ? AND LAST_ERROR = ?"
-					+ AND_PHASE + "= " + MessageRows.WAITING, error, id, expected);
+					+ AND_STATUS + "= " + MessageRows.WAITING, error, id, expected);
 		});
 	}
 
@@ -507,7 +507,7 @@ final class JdbcMessageStore implements MessageStore {
 		remove(hub, this.transaction.read(() -> {
 			List<HandledMessage> handled = new ArrayList<>();
 			RowsById.query(this.jdbc, "SELECT ID FROM " + this.table,
-					"AND DUE_AT IS NOT NULL AND PHASE = " + MessageRows.HANDLED, hub, processIds,
+					"AND DUE_AT IS NOT NULL AND STATUS = " + MessageRows.HANDLED, hub, processIds,
 					(row) -> handled.add(new HandledMessage(row.getLong(1), null)));
 			return handled;
 		}));

@@ -80,7 +80,7 @@ final class JdbcRequestStore implements RequestStore {
 			RowsById.query(this.jdbc,
 					"SELECT ID, REQUEST_ID, (SELECT COALESCE(R.CANCELLATION, R.STATUS)" + request + " FROM "
 							+ this.messageTable + " M",
-					"ID", "AND PHASE + 0 = " + MessageRows.WAITING, hub, requestIds.keySet(), (row) -> {
+					"ID", "AND STATUS + 0 = " + MessageRows.WAITING, hub, requestIds.keySet(), (row) -> {
 						long id = row.getLong(1);
 						String requestId = Objects.requireNonNull(requestIds.get(id));
 						String status = row.getString(3);
@@ -236,7 +236,7 @@ final class JdbcRequestStore implements RequestStore {
 		return this.access.read(() -> {
 			Map<String, List<MessageInfo>> messages = new HashMap<>();
 			RowsById.query(this.jdbc,
-					"SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, PHASE, SENT_AT, DUE_AT, ATTEMPTS, LAST_ERROR, REQUEST_ID FROM "
+					"SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, STATUS, SENT_AT, DUE_AT, ATTEMPTS, LAST_ERROR, REQUEST_ID FROM "
 							+ this.messageTable,
 					"REQUEST_ID", "AND BODY IS NOT NULL", hub, requestIds,
 					(row) -> messages.computeIfAbsent(row.getString(10), (id) -> new ArrayList<>()).add(info(row)));

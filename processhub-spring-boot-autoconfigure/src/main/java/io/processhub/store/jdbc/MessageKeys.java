@@ -92,7 +92,7 @@ final class MessageKeys {
 	private boolean overwrite(JdbcTemplate jdbc, long id, NewMessage message) {
 		return message.dueAt() != null && jdbc.update(
 				"UPDATE " + this.table + " SET PROCESS_ID = ?, DUE_AT = ?, NAME = ?, BODY = ?, SENT_AT = ?, FORMAT = "
-						+ MessageRows.FORMAT + " WHERE ID = ? AND ATTEMPTS = 0 AND PHASE + 0 = " + MessageRows.DELAYED,
+						+ MessageRows.FORMAT + " WHERE ID = ? AND ATTEMPTS = 0 AND STATUS + 0 = " + MessageRows.DELAYED,
 				message.processId(), MessageRows.time(message.dueAt()), message.name(), message.body(),
 				message.sentAt().toEpochMilli(), id) > 0;
 	}
@@ -104,7 +104,7 @@ final class MessageKeys {
 	private boolean freeKey(JdbcTemplate jdbc, long id, NewMessage message) {
 		Replacement replacement = Objects.requireNonNull(this.keyed.replacement(message));
 		List<Integer> phase = jdbc.query(
-				"SELECT PHASE FROM " + this.table + " WHERE ID = ? AND CHAR_LENGTH(MESSAGE_KEY) > 0 FOR UPDATE",
+				"SELECT STATUS FROM " + this.table + " WHERE ID = ? AND CHAR_LENGTH(MESSAGE_KEY) > 0 FOR UPDATE",
 				(row, number) -> row.getInt(1), id);
 		if (phase.isEmpty()) {
 			return false;

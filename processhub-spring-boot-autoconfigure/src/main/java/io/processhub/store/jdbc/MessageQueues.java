@@ -68,9 +68,9 @@ final class MessageQueues {
 		this.readByArray = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()),
 				"SELECT M.* FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[])) "
 						+ "U (RECIPIENT, AFTER_ID, MAX_ROWS), LATERAL (" + SELECT + MessageStamps.POSTGRESQL + " FROM "
-						+ table + " WHERE PHASE = " + MessageRows.WAITING
+						+ table + " WHERE STATUS = " + MessageRows.WAITING
 						+ " AND HUB_ID = ? AND PROCESS_ID BETWEEN RECIPIENT AND RECIPIENT AND ID > AFTER_ID "
-						+ "ORDER BY PHASE, HUB_ID, PROCESS_ID, ID LIMIT MAX_ROWS) M");
+						+ "ORDER BY STATUS, HUB_ID, PROCESS_ID, ID LIMIT MAX_ROWS) M");
 		this.selectBody = "SELECT BODY FROM " + table + " WHERE ID = ? AND BODY IS NOT NULL";
 		this.readBody = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()), this.selectBody);
 		this.jdbc = jdbc;
@@ -179,11 +179,11 @@ final class MessageQueues {
 	 * if it expects many messages for the process.
 	 */
 	private String ofProcess(int phase, int limit) {
-		return range(phase, "PROCESS_ID BETWEEN ? AND ? AND ID > ?", "PHASE, HUB_ID, PROCESS_ID", "ID", limit);
+		return range(phase, "PROCESS_ID BETWEEN ? AND ? AND ID > ?", "STATUS, HUB_ID, PROCESS_ID", "ID", limit);
 	}
 
 	private String afterProcess(int phase, int limit) {
-		return range(phase, "PROCESS_ID > ?", "PHASE, HUB_ID", "PROCESS_ID, ID", limit);
+		return range(phase, "PROCESS_ID > ?", "STATUS, HUB_ID", "PROCESS_ID, ID", limit);
 	}
 
 	/**
@@ -193,7 +193,7 @@ final class MessageQueues {
 	 */
 	private String range(int phase, String condition, String constant, String varying, int limit) {
 		Dialect dialect = this.dialect.get();
-		return " FROM " + dialect.usingIndex(this.table, "BY_PROCESS") + " WHERE PHASE = " + phase
+		return " FROM " + dialect.usingIndex(this.table, "BY_PROCESS") + " WHERE STATUS = " + phase
 				+ " AND HUB_ID = ? AND " + condition + " ORDER BY " + dialect.indexOrder(constant, varying) + " LIMIT "
 				+ limit;
 	}

@@ -62,13 +62,13 @@ final class MessageRows {
 	 */
 	static final int FORMAT = 1;
 
-	static final String IF_DELAYED = " AND PHASE + 0 = " + DELAYED;
+	static final String IF_DELAYED = " AND STATUS + 0 = " + DELAYED;
 
 	/**
 	 * Selects the retained key of a handled message, but neither the pause of a task nor
 	 * a row that {@link InnodbKeys} has marked as cancelled.
 	 */
-	static final String IF_RETAINED = " AND DUE_AT + 0 > 0 AND PHASE + 0 = " + HANDLED;
+	static final String IF_RETAINED = " AND DUE_AT + 0 > 0 AND STATUS + 0 = " + HANDLED;
 
 	private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
 
@@ -263,7 +263,7 @@ final class MessageRows {
 	}
 
 	private String insertStatement() {
-		return "INSERT INTO " + this.table + " (HUB_ID, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, "
+		return "INSERT INTO " + this.table + " (HUB_ID, PROCESS_ID, STATUS, DUE_AT, MESSAGE_KEY, NAME, BODY, "
 				+ "SENT_AT, REQUEST_ID, FORMAT, ATTEMPTS) VALUES " + VALUES;
 	}
 
@@ -302,8 +302,8 @@ final class MessageRows {
 			.sorted(Comparator.comparingLong(HandledMessage::id))
 			.collect(Collectors.partitioningBy((message) -> message.keepKeyUntil() != null));
 		remove(jdbc, "DELETE FROM " + this.table + where, kept.getOrDefault(false, List.of()));
-		remove(jdbc, "UPDATE " + this.table + " SET PHASE = " + HANDLED + ", DUE_AT = ?, BODY = NULL, LAST_ERROR = NULL"
-				+ where, kept.getOrDefault(true, List.of()));
+		remove(jdbc, "UPDATE " + this.table + " SET STATUS = " + HANDLED
+				+ ", DUE_AT = ?, BODY = NULL, LAST_ERROR = NULL" + where, kept.getOrDefault(true, List.of()));
 	}
 
 	private void remove(JdbcTemplate jdbc, String statement, List<HandledMessage> messages) {
@@ -334,8 +334,8 @@ final class MessageRows {
 	 */
 	boolean fail(JdbcTemplate jdbc, long id, long stamp, int attempts, String error, @Nullable Instant retryAt) {
 		return jdbc.update(
-				"UPDATE " + this.table + " SET PHASE = ?, DUE_AT = ?, ATTEMPTS = ?, LAST_ERROR = ? "
-						+ "WHERE ID = ? AND ATTEMPTS < ? AND PHASE + 0 = " + WAITING + MessageStamps.condition(jdbc),
+				"UPDATE " + this.table + " SET STATUS = ?, DUE_AT = ?, ATTEMPTS = ?, LAST_ERROR = ? "
+						+ "WHERE ID = ? AND ATTEMPTS < ? AND STATUS + 0 = " + WAITING + MessageStamps.condition(jdbc),
 				(retryAt != null) ? DELAYED : FAILED, time(retryAt), attempts, error, id, attempts, stamp) > 0;
 	}
 
@@ -381,7 +381,7 @@ final class MessageRows {
 		Map<Long, Long> found = new HashMap<>();
 		RowsById.query(jdbc,
 				"SELECT ID, " + MessageStamps.expression(jdbc) + " FROM " + RowsById.forLocking(jdbc, this.table), "ID",
-				"AND PHASE + 0 <> " + HANDLED + " ORDER BY ID FOR UPDATE", hub, ids,
+				"AND STATUS + 0 <> " + HANDLED + " ORDER BY ID FOR UPDATE", hub, ids,
 				(row) -> found.put(row.getLong(1), row.getLong(2)));
 		return found;
 	}

@@ -33,7 +33,7 @@ final class RemovedRows {
 	 * The {@code SET} clause that turns a row into a tombstone without application data.
 	 * Its parameters are {@link #NO_SPEC}, the value of {@link #wakeAtOf}, and the time.
 	 */
-	static final String REMOVE = " SET PHASE = " + JdbcProcessStore.REMOVED
+	static final String REMOVE = " SET STATUS = " + JdbcProcessStore.REMOVED
 			+ ", STATE = NULL, BOOK = NULL, SPEC = ?, WAKE_AT = ?, CHANGED_AT = ? ";
 
 	/**
@@ -78,9 +78,9 @@ final class RemovedRows {
 			BiPredicate<StoredProcess, Boolean> condition, long now) {
 		List<StoredProcess> removed = new ArrayList<>();
 		RowsById.query(jdbc,
-				"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, PHASE FROM "
+				"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, STATUS FROM "
 						+ RowsById.forLocking(jdbc, this.table),
-				"AND PHASE <> " + JdbcProcessStore.REMOVED + " " + StateRows.lockClause(jdbc), hub, new TreeSet<>(ids),
+				"AND STATUS <> " + JdbcProcessStore.REMOVED + " " + StateRows.lockClause(jdbc), hub, new TreeSet<>(ids),
 				(row) -> {
 					StoredProcess process = JdbcProcessStore.process(row, 0);
 					if (condition.test(process, row.getInt(6) == JdbcProcessStore.PASSIVATED)) {
@@ -101,7 +101,7 @@ final class RemovedRows {
 		if (!this.backfilledHubs.contains(hub) && !backfill(hub)) {
 			this.backfilledHubs.add(hub);
 		}
-		String old = " WHERE WAKE_AT BETWEEN ? AND ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.REMOVED
+		String old = " WHERE WAKE_AT BETWEEN ? AND ? AND HUB_ID = ? AND STATUS = " + JdbcProcessStore.REMOVED
 				+ " AND CHANGED_AT <= ? ORDER BY WAKE_AT LIMIT " + BATCH_SIZE;
 		List<Row> rows;
 		// Continue after the previous batch: databases clean up deleted index entries
@@ -125,7 +125,7 @@ final class RemovedRows {
 		boolean found = false;
 		for (Integer slot = slotAfter(-1); slot != null; slot = slotAfter(slot)) {
 			List<Row> rows = find(
-					" WHERE SLOT = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.REMOVED
+					" WHERE SLOT = ? AND HUB_ID = ? AND STATUS = " + JdbcProcessStore.REMOVED
 							+ " AND (WAKE_AT IS NULL OR WAKE_AT < " + WAKE_AT_OFFSET + ") LIMIT " + 20 * BATCH_SIZE,
 					slot, hub);
 			for (int from = 0; from < rows.size(); from += BATCH_SIZE) {
@@ -154,7 +154,7 @@ final class RemovedRows {
 			Set<String> free = RowsById.lockFree(this.jdbc, this.table, "PROCESS_ID", String.class, hub,
 					rows.stream().map(Row::id).toList());
 			JdbcProcessStore.update(this.jdbc,
-					statement + " WHERE PROCESS_ID = ? AND HUB_ID = ? AND CHANGED_AT = ? AND PHASE = "
+					statement + " WHERE PROCESS_ID = ? AND HUB_ID = ? AND CHANGED_AT = ? AND STATUS = "
 							+ JdbcProcessStore.REMOVED,
 					rows.stream()
 						.filter((row) -> free.contains(row.id()))

@@ -40,19 +40,19 @@ enum Migration {
 	TABLES(1),
 
 	/**
-	 * Moves the name of the application and the transaction markers to their own tables.
+	 * Copies the name of the owning application to the schema table.
 	 */
 	OWNER(2),
 
 	/**
-	 * Adds the columns by which processes are listed and expire.
+	 * Renames {@code PHASE} to {@code STATUS}, which locks out earlier releases.
 	 */
-	PROCESSES(3),
+	STATUS(3),
 
 	/**
-	 * Moves idempotency keys, pauses and bulk operations to their own tables.
+	 * Adds the table of transaction markers.
 	 */
-	KEYS(4),
+	TRANSACTIONS(4),
 
 	/**
 	 * Moves open requests to their own table.

@@ -19,18 +19,14 @@ import io.processhub.logging.ErrorText;
  */
 final class PrivilegeCheck {
 
-	private static final List<String> TABLES = List.of("PROCESS", "MESSAGE", "REQUEST", "JOURNAL", "NODE",
-			"MEMBER_LIST", "TRANSACTION");
+	static final List<String> TABLES = List.of("PROCESS", "MESSAGE", "REQUEST", "JOURNAL", "NODE", "MEMBER_LIST",
+			"TRANSACTION");
 
 	private PrivilegeCheck() {
 	}
 
-	static List<String> tables(Vendor vendor) {
-		return TABLES.stream().filter((name) -> vendor != Vendor.POSTGRESQL || !name.equals("TRANSACTION")).toList();
-	}
-
 	static void verify(MigrationConnection connection) {
-		for (String name : tables(connection.vendor())) {
+		for (String name : TABLES) {
 			String table = connection.prefix() + name;
 			try {
 				runOnNoRows(connection.jdbc(), table);

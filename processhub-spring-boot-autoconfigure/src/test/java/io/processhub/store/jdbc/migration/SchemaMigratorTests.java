@@ -36,6 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -176,7 +177,7 @@ class SchemaMigratorTests {
 			this.jdbc.execute("CREATE USER " + account + (isInnodb() ? " IDENTIFIED BY" : " PASSWORD") + " 'secret'");
 			List<String> tables = Objects.requireNonNull(this.jdbc.execute(TableDump::tables));
 			assertThat(tables).as("the tables that are checked, and the schema table")
-				.hasSize(PrivilegeCheck.tables(Vendor.H2).size() + 1);
+				.hasSize(PrivilegeCheck.TABLES.size() + 1);
 			tables.forEach((table) -> this.jdbc
 				.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON " + table + " TO " + account));
 			String url = ((DriverManagerDataSource) this.database).getUrl()
@@ -275,6 +276,22 @@ class SchemaMigratorTests {
 				.withMessageContaining("Stop all nodes of the previous ProcessHub release first");
 			assertThat(state().version()).isOne();
 			assertThat(this.jdbc.queryForList("SELECT * FROM PROCESSHUB_PROCESS")).hasSize(2);
+		}
+
+		@Test
+		void statementsOfAnOldNodeFailOnTheNewTables() {
+			List<String> statements = List
+				.of("INSERT INTO PROCESSHUB_PROCESS (PROCESS_ID, HUB_ID, SLOT, PHASE, INCARNATION, EPOCH, REVISION, NODE_NAME, "
+						+ "FORMAT, SPEC, STATE_VERSION, CHANGED_AT) VALUES (' application', ' application', 0, 3, 0, 0, 0, '', 1, '', 0, 0)",
+						"UPDATE PROCESSHUB_PROCESS SET REVISION = 1 WHERE PROCESS_ID = 'a' AND PHASE = 0 AND EPOCH = 1",
+						"INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, PHASE, NAME, SENT_AT, FORMAT, ATTEMPTS) "
+								+ "VALUES ('default', 'a', 3, 'Text', 0, 1, 0)",
+						"UPDATE PROCESSHUB_MESSAGE SET PHASE = 0, DUE_AT = NULL WHERE ID = 0");
+			TestTables.createOld(this.database);
+			statements.forEach(this.jdbc::update);
+			migrator(this.database).migrate(null);
+			assertThat(statements).allSatisfy((statement) -> assertThatExceptionOfType(BadSqlGrammarException.class)
+				.isThrownBy(() -> this.jdbc.update(statement)));
 		}
 
 		@Test

@@ -1,7 +1,7 @@
 -- liquibase formatted sql
 -- changeset processhub:2
 
--- Moves the internal rows out of the process table. Older releases cannot use the tables from here on.
+-- Refuses to continue while an earlier release is running, and copies the name of the owning application.
 SET @pending = (SELECT VERSION = 1 FROM PROCESSHUB_SCHEMA);
 
 -- A script cannot raise an error, so it queries a table whose name is the message
@@ -11,20 +11,8 @@ SET @step = IF(@pending AND EXISTS (SELECT 1 FROM PROCESSHUB_NODE
 PREPARE step FROM @step;
 EXECUTE step;
 
-CREATE TABLE IF NOT EXISTS PROCESSHUB_TRANSACTION (
-	ID VARCHAR(36) NOT NULL,
-	WRITES BIGINT NOT NULL,
-	STARTED_AT BIGINT NOT NULL,
-	PRIMARY KEY (ID)
-) ENGINE=InnoDB CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin;
-
 UPDATE PROCESSHUB_SCHEMA SET APPLICATION = (SELECT CONVERT(SPEC USING utf8mb4)
 	FROM PROCESSHUB_PROCESS WHERE PROCESS_ID = ' application' AND HUB_ID = ' application')
 WHERE ID = 1 AND VERSION = 1 AND APPLICATION IS NULL;
-
-SET @step = IF(@pending,
-	'DELETE FROM PROCESSHUB_PROCESS WHERE PROCESS_ID LIKE '' %'' AND PHASE = 3 LIMIT 1000000000', 'DO 0');
-PREPARE step FROM @step;
-EXECUTE step;
 
 UPDATE PROCESSHUB_SCHEMA SET VERSION = 2 WHERE ID = 1 AND VERSION = 1;

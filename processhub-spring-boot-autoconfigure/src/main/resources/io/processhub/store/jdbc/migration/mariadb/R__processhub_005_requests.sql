@@ -1,3 +1,6 @@
+-- liquibase formatted sql
+-- changeset processhub:5
+
 -- Adds the table of open requests, and links messages to their requests.
 SET @pending = (SELECT VERSION = 4 FROM PROCESSHUB_SCHEMA);
 

@@ -1,4 +1,4 @@
--- Moves the internal rows out of the process table. Older releases cannot use the tables from here on.
+-- Refuses to continue while an earlier release is running, and copies the name of the owning application.
 DO $$ BEGIN
 IF (SELECT VERSION FROM PROCESSHUB_SCHEMA) <> 1 THEN RETURN; END IF;
 
@@ -7,16 +7,8 @@ IF EXISTS (SELECT 1 FROM PROCESSHUB_NODE
 	RAISE EXCEPTION 'Stop all nodes of the previous ProcessHub release first';
 END IF;
 
-CREATE TABLE PROCESSHUB_TRANSACTION (
-	ID VARCHAR(36) COLLATE "C" NOT NULL,
-	WRITES BIGINT NOT NULL,
-	STARTED_AT BIGINT NOT NULL,
-	PRIMARY KEY (ID)
-);
-
 UPDATE PROCESSHUB_SCHEMA SET APPLICATION = (SELECT CONVERT_FROM(SPEC, 'UTF8')
 	FROM PROCESSHUB_PROCESS WHERE PROCESS_ID = ' application' AND HUB_ID = ' application');
-DELETE FROM PROCESSHUB_PROCESS WHERE PHASE = 3;
 
 -- Lists and prefix searches need ids in the order of their bytes
 ALTER TABLE PROCESSHUB_PROCESS

@@ -1,0 +1,12 @@
+-- liquibase formatted sql
+-- changeset processhub:4
+
+-- Adds the table of transaction markers.
+CREATE TABLE IF NOT EXISTS PROCESSHUB_TRANSACTION (
+	ID VARCHAR(36) NOT NULL,
+	WRITES BIGINT NOT NULL,
+	STARTED_AT BIGINT NOT NULL,
+	PRIMARY KEY (ID)
+) ENGINE=InnoDB CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin;
+
+UPDATE PROCESSHUB_SCHEMA SET VERSION = 4 WHERE ID = 1 AND VERSION = 3;

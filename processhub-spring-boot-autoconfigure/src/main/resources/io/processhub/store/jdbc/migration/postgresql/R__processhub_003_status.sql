@@ -1,0 +1,12 @@
+-- Renames a column that nearly every statement of an earlier release uses, so that such a release fails on the tables.
+-- Then deletes the internal rows of the process table.
+DO $$ BEGIN
+IF (SELECT VERSION FROM PROCESSHUB_SCHEMA) <> 2 THEN RETURN; END IF;
+
+ALTER TABLE PROCESSHUB_PROCESS RENAME COLUMN PHASE TO STATUS;
+ALTER TABLE PROCESSHUB_MESSAGE RENAME COLUMN PHASE TO STATUS;
+
+DELETE FROM PROCESSHUB_PROCESS WHERE PROCESS_ID LIKE ' %' AND STATUS = 3;
+
+UPDATE PROCESSHUB_SCHEMA SET VERSION = 3;
+END $$;
