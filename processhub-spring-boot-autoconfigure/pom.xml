@@ -463,12 +463,14 @@
 										<sourceFileInclude>io/processhub/store/*Store.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/*Transaction.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/CommitReader.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/EntryVersion.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/ListedProcess.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/MessageChange.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/NamedValues.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/Queue*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/Replacement.java</sourceFileInclude>
-										<sourceFileInclude>io/processhub/store/RequestCancellation.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/RequestChange.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/RequestResolution.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/State*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/StoreCodec.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/Stored*.java</sourceFileInclude>

@@ -43,7 +43,8 @@ final class ApiTypes {
 	 */
 	private static final List<String> BEANS = List.of("io.processhub.store.ProcessStore",
 			"io.processhub.store.MessageStore", "io.processhub.store.StoreCodec", "io.processhub.store.NamedValues",
-			"io.processhub.store.EntryLockedException", "io.processhub.store.EntryRefusedException",
+			"io.processhub.store.RequestChange", "io.processhub.store.EntryLockedException",
+			"io.processhub.store.EntryRefusedException", "io.processhub.store.MissingMessageException",
 			"io.processhub.store.StoreRefusedException", "io.processhub.store.UncertainCommitException");
 
 	private static final Pattern SHOWN = Pattern.compile("L(io/processhub/[\\w/]+(?:[$.]\\w+)*)");
