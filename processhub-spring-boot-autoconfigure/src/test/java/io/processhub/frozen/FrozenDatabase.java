@@ -12,8 +12,11 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 
+import javax.sql.DataSource;
+
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
@@ -52,10 +55,8 @@ enum FrozenDatabase {
 	 * @param port the cluster port of the node that is going to use the database
 	 */
 	TestDatabase restore(int port) {
-		TestDatabase database = this.setup.createDatabase();
+		TestDatabase database = load(new ByteArrayResource(readScript()));
 		JdbcTemplate jdbc = database.jdbc();
-		new ResourceDatabasePopulator(false, false, "UTF-8", new ByteArrayResource(readScript()))
-			.execute(Objects.requireNonNull(jdbc.getDataSource()));
 		// The new node would otherwise probe a port that does not belong to the test
 		jdbc.update("UPDATE PROCESSHUB_NODE SET ADDRESSES = ?", "127.0.0.1:" + port);
 		// Bulk operations, selections and commit receipts have a fixed retention of a day
@@ -65,6 +66,22 @@ enum FrozenDatabase {
 		jdbc.update(
 				"UPDATE PROCESSHUB_MESSAGE SET DUE_AT = DUE_AT + ? WHERE PROCESS_ID IN ('processhub.bulk', 'processhub.commit')",
 				System.currentTimeMillis() - crashedAt);
+		return database;
+	}
+
+	/**
+	 * Load the tables into a new database exactly as they were frozen.
+	 */
+	DataSource load() {
+		return load(new ByteArrayResource(readScript())).dataSource();
+	}
+
+	/**
+	 * Run scripts in a new database.
+	 */
+	TestDatabase load(Resource... scripts) {
+		TestDatabase database = this.setup.createDatabase();
+		new ResourceDatabasePopulator(false, false, "UTF-8", scripts).execute(database.dataSource());
 		return database;
 	}
 

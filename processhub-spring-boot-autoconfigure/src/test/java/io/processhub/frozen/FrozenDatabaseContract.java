@@ -47,6 +47,7 @@ import io.processhub.frozen.Shop.Status;
 import io.processhub.frozen.Shop.Step;
 import io.processhub.frozen.Shop.Till;
 import io.processhub.frozen.Shop.Totals;
+import io.processhub.store.jdbc.migration.UpgradePath;
 
 import static io.processhub.frozen.UpgradedShop.await;
 import static io.processhub.frozen.UpgradedShop.readAll;
@@ -71,6 +72,8 @@ abstract class FrozenDatabaseContract {
 
 	private final FrozenDatabase database;
 
+	private final UpgradePath path;
+
 	@AutoClose
 	private UpgradedShop shop;
 
@@ -78,13 +81,14 @@ abstract class FrozenDatabaseContract {
 
 	private List<StoredProcessInfo> storedAtStart;
 
-	FrozenDatabaseContract(FrozenDatabase database) {
+	FrozenDatabaseContract(FrozenDatabase database, UpgradePath path) {
 		this.database = database;
+		this.path = path;
 	}
 
 	@BeforeAll
 	void upgrade() {
-		this.shop = new UpgradedShop(this.database);
+		this.shop = new UpgradedShop(this.database, this.path);
 		this.hub = this.shop.hub("default");
 		await().until(() -> !this.hub.isPartitioned() && !this.shop.hub("archive").isPartitioned()
 				&& this.hub.contains("desk-main"));

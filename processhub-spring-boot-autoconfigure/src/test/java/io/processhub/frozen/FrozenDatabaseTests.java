@@ -8,8 +8,11 @@ package io.processhub.frozen;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
+import io.processhub.store.jdbc.migration.UpgradePath;
+
 /**
  * Runs the {@link FrozenDatabaseContract} on each {@link FrozenDatabase}.
+ * {@link UpgradePathTests} shows that the other paths lead to the same rows.
  */
 class FrozenDatabaseTests {
 
@@ -18,7 +21,7 @@ class FrozenDatabaseTests {
 	class H2 extends FrozenDatabaseContract {
 
 		H2() {
-			super(FrozenDatabase.H2);
+			super(FrozenDatabase.H2, UpgradePath.LIBRARY);
 		}
 
 	}
@@ -29,7 +32,7 @@ class FrozenDatabaseTests {
 	class Postgresql extends FrozenDatabaseContract {
 
 		Postgresql() {
-			super(FrozenDatabase.POSTGRESQL);
+			super(FrozenDatabase.POSTGRESQL, UpgradePath.LIBRARY);
 		}
 
 	}
@@ -40,7 +43,7 @@ class FrozenDatabaseTests {
 	class Mariadb extends FrozenDatabaseContract {
 
 		Mariadb() {
-			super(FrozenDatabase.MARIADB);
+			super(FrozenDatabase.MARIADB, UpgradePath.LIBRARY);
 		}
 
 	}
@@ -52,7 +55,31 @@ class FrozenDatabaseTests {
 	class Mysql extends FrozenDatabaseContract {
 
 		Mysql() {
-			super(FrozenDatabase.MYSQL);
+			super(FrozenDatabase.MYSQL, UpgradePath.LIBRARY);
+		}
+
+	}
+
+	@Nested
+	@Tag("database")
+	@Tag("slow")
+	@Tag("extended")
+	class PostgresqlWithFlyway extends FrozenDatabaseContract {
+
+		PostgresqlWithFlyway() {
+			super(FrozenDatabase.POSTGRESQL, UpgradePath.FLYWAY);
+		}
+
+	}
+
+	@Nested
+	@Tag("database")
+	@Tag("slow")
+	@Tag("extended")
+	class MariadbAfterInterruptions extends FrozenDatabaseContract {
+
+		MariadbAfterInterruptions() {
+			super(FrozenDatabase.MARIADB, UpgradePath.INTERRUPTED);
 		}
 
 	}

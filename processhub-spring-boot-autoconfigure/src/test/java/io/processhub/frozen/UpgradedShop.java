@@ -5,6 +5,7 @@
 
 package io.processhub.frozen;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,9 @@ import io.processhub.frozen.Shop.GetStatus;
 import io.processhub.frozen.Shop.Status;
 import io.processhub.frozen.Shop.Step;
 import io.processhub.process.ProcessContext;
+import io.processhub.store.jdbc.migration.UpgradePath;
 import io.processhub.testing.FreePorts;
+import io.processhub.testing.transaction.TestDatabase;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,10 +66,12 @@ final class UpgradedShop implements AutoCloseable {
 
 	private final RestClient endpoint;
 
-	UpgradedShop(FrozenDatabase database) {
+	UpgradedShop(FrozenDatabase frozen, UpgradePath path) {
 		int port = FreePorts.next();
+		TestDatabase database = frozen.restore(port);
+		path.prepare(database.dataSource(), Clock.systemUTC());
 		this.context = new SpringApplicationBuilder(Shop.class, Application.class).web(WebApplicationType.SERVLET)
-			.properties("spring.application.name=shop", "spring.datasource.url=" + database.restore(port).url(),
+			.properties("spring.application.name=shop", "spring.datasource.url=" + database.url(), path.property(),
 					"spring.main.banner-mode=off", "spring.data.jpa.repositories.enabled=false",
 					"server.address=127.0.0.1", "server.port=0", "management.endpoints.web.exposure.include=processhub",
 					"management.endpoint.processhub.access=unrestricted", "processhub.cluster.name=shop",

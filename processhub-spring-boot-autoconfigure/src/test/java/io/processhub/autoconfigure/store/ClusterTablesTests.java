@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -162,7 +161,7 @@ class ClusterTablesTests {
 		@BeforeAll
 		void createDatabase() {
 			this.database = this.setup.createDatabase();
-			TestTables.create(Objects.requireNonNull(this.database.jdbc().getDataSource()));
+			TestTables.create(this.database.dataSource());
 		}
 
 		@BeforeEach

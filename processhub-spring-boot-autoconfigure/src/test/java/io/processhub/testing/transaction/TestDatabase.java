@@ -88,6 +88,13 @@ public final class TestDatabase {
 	}
 
 	/**
+	 * Return a data source without a pool.
+	 */
+	public DataSource dataSource() {
+		return this.dataSource;
+	}
+
+	/**
 	 * Return a template that sees only committed data, whatever transaction is open.
 	 */
 	public JdbcTemplate jdbc() {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -43,6 +44,24 @@ public record TableDump(List<String> structure, List<String> rows) {
 		dump.structure.sort(null);
 		dump.rows.sort(null);
 		return dump;
+	}
+
+	/**
+	 * Return the lines that this dump has in excess, and those that it lacks.
+	 */
+	public List<String> differences(TableDump expected) {
+		return Stream
+			.concat(linesNotIn(expected).stream().map((line) -> "unexpected " + line),
+					expected.linesNotIn(this).stream().map((line) -> "missing " + line))
+			.toList();
+	}
+
+	private List<String> linesNotIn(TableDump other) {
+		List<String> lines = new ArrayList<>(this.structure);
+		lines.addAll(this.rows);
+		other.structure.forEach(lines::remove);
+		other.rows.forEach(lines::remove);
+		return lines;
 	}
 
 	static List<String> tables(Connection connection) throws SQLException {
