@@ -153,7 +153,10 @@ public final class ProcessBudget {
 		return used() > limit() / 8 * 5;
 	}
 
-	long reserved() {
+	/**
+	 * Return the bytes that are reserved for starting processes.
+	 */
+	public long reserved() {
 		return this.reserved.get();
 	}
 

@@ -173,7 +173,8 @@ public interface ProcessStore {
 	 * @param hub the hub id
 	 * @param until the current time
 	 * @param limit the maximum number of processes
-	 * @return the processes, the most overdue first
+	 * @return the processes, the most overdue first; fewer than the limit if they are
+	 * large
 	 */
 	List<StoredProcess> due(String hub, Instant until, int limit);
 

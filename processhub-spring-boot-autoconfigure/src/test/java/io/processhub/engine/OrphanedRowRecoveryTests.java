@@ -213,6 +213,30 @@ class OrphanedRowRecoveryTests {
 	}
 
 	@Test
+	void instanceThatStartsAfterItsDeadlineIsStoppedAndKeepsItsReminder() {
+		TestCluster sleepy = new TestCluster();
+		sleepy.durability = Durability.STORE;
+		sleepy.onDemand = new OnDemand(ID + "*", Duration.ofMinutes(1));
+		Member member = sleepy.join("m1");
+		sleepy.await(member.hub.call(ID, "add"));
+		sleepy.advance(Duration.ofMinutes(2));
+		sleepy.locks.lockProcess(ID);
+		member.hub.send(ID, Map.of("later", Duration.ofMinutes(4)));
+		sleepy.advance(Duration.ofSeconds(9));
+		sleepy.heldUp = true;
+		sleepy.advance(Duration.ofMillis(1010));
+		sleepy.locks.unlockAll();
+		sleepy.advance(Duration.ofSeconds(1));
+		sleepy.await(member.hub.call(ID, Map.of("later", Duration.ofMinutes(4))));
+		sleepy.release();
+		sleepy.run();
+		assertThat(member.parts().hub().supervisor.instance(ID)).isNull();
+		sleepy.advance(Duration.ofMinutes(4).plusSeconds(5));
+		assertThat(sleepy.directory()).containsOnlyKeys(ID);
+		assertThat(sleepy.<Object>await(member.hub.call(ID, "get"))).isEqualTo(2L);
+	}
+
+	@Test
 	void withdrawnProcessThatCanBePassivatedKeepsItsStateAndItsReminder() {
 		TestCluster sleepy = new TestCluster();
 		sleepy.durability = Durability.STORE;

@@ -86,7 +86,8 @@ final class MemoryWarning implements WarningSource {
 	private void raise(String consequence) {
 		ProcessBudget budget = this.memory.budget();
 		String limit = budget.isLoweredByHeap() ? "The heap is almost full"
-				: "The active processes take %,d of %,d MB".formatted(budget.used() >> 20, budget.limit() >> 20);
+				: "The active and starting processes take %,d of %,d MB"
+					.formatted((budget.used() + budget.reserved()) >> 20, budget.limit() >> 20);
 		this.warning.raise(("Hub '%s' is short of memory for processes on %s, and %s. %s, and type '%s' takes the most "
 				+ "in this hub. Add nodes, raise the heap or 'processhub.processes.memory-limit', or let stored "
 				+ "processes be passivated")

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -470,11 +471,14 @@ public final class LocalStart {
 	private CompletionStage<Void> abandon(Collection<ProcessRecord> records, Map<String, Throwable> failures) {
 		List<String> ids = records.stream().map(ProcessRecord::id).toList();
 		this.busy.mark(ids);
-		CompletionStage<Void> abandoned = this.removal.abandon(records)
-			.thenCompose((gone) -> this.stored.removeFailed(
-					records.stream().filter((record) -> gone.contains(record.id())).toList(),
-					(id) -> failures.get(id) instanceof TimeoutException))
-			.whenComplete((removed, failure) -> this.busy.unmark(ids));
+		CompletionStage<Void> abandoned = this.removal.abandon(records).thenCompose((gone) -> {
+			List<ProcessRecord> removed = records.stream().filter((record) -> gone.contains(record.id())).toList();
+			// An instance may have started since the deadline, while its record still
+			// existed
+			this.supervisor.stop(removed.stream().collect(Collectors.toMap(ProcessRecord::id, ProcessRecord::epoch)),
+					StopReason.FENCED);
+			return this.stored.removeFailed(removed, (id) -> failures.get(id) instanceof TimeoutException);
+		}).whenComplete((removed, failure) -> this.busy.unmark(ids));
 		return TimeLimit.withTimeout(this.context, abandoned, REMOVAL_TIMEOUT, () -> null);
 	}
 

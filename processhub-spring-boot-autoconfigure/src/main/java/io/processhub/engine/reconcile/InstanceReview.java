@@ -270,7 +270,7 @@ public final class InstanceReview {
 					&& this.context.types().containsKey(record.spec().type())) {
 				missing.add(record);
 			}
-			else if (here != null && check == InstanceCheck.STRAY) {
+			else if (here != null && check == InstanceCheck.STRAY && here.equals(this.supervisor.assignment(process))) {
 				strays.put(process, here.epoch());
 			}
 			else if (here != null && record != null && check == InstanceCheck.AHEAD

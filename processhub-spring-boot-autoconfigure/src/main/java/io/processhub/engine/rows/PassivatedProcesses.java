@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -345,8 +346,10 @@ public final class PassivatedProcesses {
 	 * Mark processes as passivated again after their activation has failed. A due
 	 * reminder is postponed by {@link #BACKOFF}. Processes that were not being activated
 	 * are ignored.
+	 * @param timedOut whether the start of a process has timed out. Such a process may
+	 * have run and set a reminder, so it is activated once more
 	 */
-	CompletionStage<?> passivateAgain(Collection<ProcessRecord> records) {
+	CompletionStage<?> passivateAgain(Collection<ProcessRecord> records, Predicate<String> timedOut) {
 		List<SleepRequest> requests = new ArrayList<>();
 		Instant later = retryTime();
 		records.forEach((record) -> {
@@ -354,7 +357,7 @@ public final class PassivatedProcesses {
 			if (before != null && before.epoch() == record.epoch()) {
 				Instant due = before.wakeAt();
 				requests.add(new SleepRequest(record.id(), record.epoch(),
-						(due != null && due.isBefore(later)) ? later : due));
+						(timedOut.test(record.id()) || (due != null && due.isBefore(later))) ? later : due));
 			}
 		});
 		return this.store.retryUntilDone(requests, this::passivate);

@@ -513,7 +513,7 @@ public final class StoredProcesses {
 	 * @return completes when the store has been updated
 	 */
 	public CompletionStage<Void> removeFailed(Collection<ProcessRecord> processes, Predicate<String> timedOut) {
-		CompletionStage<?> asleep = this.passivated.passivateAgain(processes);
+		CompletionStage<?> asleep = this.passivated.passivateAgain(processes, timedOut);
 		List<ProcessRecord> own = processes.stream()
 			.filter((record) -> this.created.remove(record.id(), record.epoch()))
 			.toList();

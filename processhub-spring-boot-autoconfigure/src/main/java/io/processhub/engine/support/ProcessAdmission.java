@@ -80,14 +80,6 @@ public final class ProcessAdmission {
 	}
 
 	/**
-	 * Return how many processes of a type could begin to start on this node now.
-	 */
-	public int room(String type) {
-		Lane lane = this.lanes.get(type);
-		return (lane != null && this.budget.isLimited()) ? lane.share().room() : Integer.MAX_VALUE;
-	}
-
-	/**
 	 * Return the number of processes that wait for room.
 	 */
 	public int waiting() {

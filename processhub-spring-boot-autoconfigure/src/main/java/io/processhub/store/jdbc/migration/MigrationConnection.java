@@ -13,7 +13,6 @@ import java.util.Deque;
 import java.util.Objects;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
@@ -22,6 +21,7 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
+import io.processhub.logging.EscapingLog;
 import io.processhub.store.jdbc.Dialect;
 
 /**
@@ -38,7 +38,7 @@ final class MigrationConnection implements AutoCloseable {
 	 */
 	private static final int LOCK_TIMEOUT_SECONDS = 2;
 
-	private static final Log logger = LogFactory.getLog(MigrationConnection.class);
+	private static final Log logger = EscapingLog.of(MigrationConnection.class);
 
 	private final Connection connection;
 

@@ -10,10 +10,11 @@ import java.util.Objects;
 import java.util.UUID;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
+
+import io.processhub.logging.EscapingLog;
 
 /**
  * Lets one node at a time migrate the tables. The lock is a lease in the row of the
@@ -29,7 +30,7 @@ final class MigrationLock {
 
 	private static final long POLL_MILLIS = 100;
 
-	private static final Log logger = LogFactory.getLog(MigrationLock.class);
+	private static final Log logger = EscapingLog.of(MigrationLock.class);
 
 	private final MigrationConnection connection;
 

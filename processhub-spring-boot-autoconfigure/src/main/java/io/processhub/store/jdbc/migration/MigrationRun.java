@@ -11,13 +11,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import io.processhub.logging.ErrorText;
+import io.processhub.logging.EscapingLog;
 
 /**
  * Runs the missing scripts, and then the missing conversions, under the
@@ -33,7 +33,7 @@ final class MigrationRun implements ConversionContext {
 
 	private static final int CREATION_ATTEMPTS = 3;
 
-	private static final Log logger = LogFactory.getLog(SchemaMigrator.class);
+	private static final Log logger = EscapingLog.of(SchemaMigrator.class);
 
 	private final MigrationConnection connection;
 
