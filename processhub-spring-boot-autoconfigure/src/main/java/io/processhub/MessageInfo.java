@@ -23,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param attempts the number of failed attempts
  * @param error the exception of the last failed attempt, or {@code null} if no attempt
  * has failed
+ * @param starts the number of recorded starts that have no result, because their runs are
+ * in progress or were lost in a crash. The hub records starts only after a possible crash
  * @since 0.1.0
  */
 public record MessageInfo(long id, String processId, String name, @Nullable String key, MessageStatus status,
-		Instant sentAt, @Nullable Instant dueAt, int attempts, @Nullable String error) {
+		Instant sentAt, @Nullable Instant dueAt, int attempts, @Nullable String error, int starts) {
 }

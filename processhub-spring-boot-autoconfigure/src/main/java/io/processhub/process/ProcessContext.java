@@ -257,8 +257,8 @@ public interface ProcessContext {
 	 * stays the same when the message is redelivered, so it can be passed to other
 	 * systems as an idempotency key.
 	 * @return the idempotency key of the message; a generated UUID for a request that has
-	 * no key; {@code #} followed by the id for any other message that has no key; empty
-	 * if no durable message is being handled
+	 * no key; {@code #} followed by the id and a random suffix for any other message that
+	 * has no key; empty if no durable message is being handled
 	 */
 	Optional<String> messageKey();
 

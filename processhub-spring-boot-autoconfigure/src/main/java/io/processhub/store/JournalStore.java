@@ -41,19 +41,6 @@ public interface JournalStore {
 	 * retry is harmless. An entry is also skipped if its process does not exist or has
 	 * been removed.
 	 * @param hub the hub id
-	 * @param id the message id
-	 * @param attempts the number of failed attempts
-	 * @param error a description of the exception
-	 * @param retryAt the time of the next attempt, or {@code null} if there is none
-	 * @param entries the {@linkplain NewMessage#journalEntry entries}
-	 */
-	void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt, List<NewMessage> entries);
-
-	/**
-	 * {@linkplain #fail(String, long, int, String, Instant, List) Record a failed
-	 * attempt} of a message that has been read. Has no effect on a message with another
-	 * {@linkplain StoredMessage#stamp() stamp}.
-	 * @param hub the hub id
 	 * @param message the message
 	 * @param attempts the number of failed attempts
 	 * @param error a description of the exception

@@ -93,26 +93,16 @@ public interface MessageStore extends RequestStore {
 	void remove(String hub, List<HandledMessage> messages);
 
 	/**
-	 * Record a failed attempt to handle a message. Has no effect unless the message is
-	 * waiting and has fewer recorded attempts than the given number.
+	 * Record a failed attempt to handle a message, and reset its {@link RunRecord}. Has
+	 * no effect unless the message is waiting, has the same
+	 * {@linkplain StoredMessage#stamp() stamp}, and has fewer recorded attempts than the
+	 * given number.
 	 * @param hub the hub id
-	 * @param id the message id
+	 * @param message the message
 	 * @param attempts the total number of failed attempts
 	 * @param error a description of the exception, with at most 4,000 characters
 	 * @param retryAt the time of the next attempt, or {@code null} if the message has
 	 * permanently failed
-	 */
-	void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt);
-
-	/**
-	 * {@linkplain #fail(String, long, int, String, Instant) Record a failed attempt} of a
-	 * message that has been read. Has no effect on a message with another
-	 * {@linkplain StoredMessage#stamp() stamp}.
-	 * @param hub the hub id
-	 * @param message the message
-	 * @param attempts the total number of failed attempts
-	 * @param error a description of the exception
-	 * @param retryAt the time of the next attempt, or {@code null} if there is none
 	 */
 	void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt);
 
@@ -231,24 +221,13 @@ public interface MessageStore extends RequestStore {
 
 	/**
 	 * Atomically replace a waiting message with one that has failed permanently. Has no
-	 * effect if there is no such waiting message.
+	 * effect unless the message is waiting, and has the same
+	 * {@linkplain StoredMessage#stamp() stamp}.
 	 * @param hub the hub id
-	 * @param id the id of the message, which the dead letter keeps
+	 * @param replaced the waiting message, whose id the dead letter keeps
 	 * @param message the recipient, the key, the name and the body of the dead letter
 	 * @param attempts the number of failed attempts
 	 * @param error a description of the exception, with at most 4,000 characters
-	 */
-	void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts, String error);
-
-	/**
-	 * {@linkplain #replaceWithDeadLetter(String, long, NewMessage, int, String) Replace}
-	 * a message that has been read with a dead letter. Has no effect on a message with
-	 * another {@linkplain StoredMessage#stamp() stamp}.
-	 * @param hub the hub id
-	 * @param replaced the waiting message
-	 * @param message the recipient, the key, the name and the body of the dead letter
-	 * @param attempts the number of failed attempts
-	 * @param error a description of the exception
 	 */
 	void replaceWithDeadLetter(String hub, StoredMessage replaced, NewMessage message, int attempts, String error);
 
@@ -383,37 +362,35 @@ public interface MessageStore extends RequestStore {
 
 	/**
 	 * Return the highest id of the messages of all hubs. After a crash, the hub records
-	 * the starts of messages up to this id with {@link #replaceErrors}.
+	 * the starts of messages up to this id with {@link #updateRuns}.
 	 * @return the id, or a higher one that has already been assigned
 	 */
 	long lastMessageId();
 
 	/**
-	 * Return the last errors of those of the given messages that are waiting.
+	 * Return the run records of those of the given messages that are waiting.
 	 * @param hub the hub id
 	 * @param ids the distinct message ids
-	 * @return the errors by message id, with an empty string for a message that has none
+	 * @return the records by message id
 	 */
-	Map<Long, String> findErrors(String hub, Collection<Long> ids);
+	Map<Long, RunRecord> findRuns(String hub, Collection<Long> ids);
 
 	/**
-	 * Replace the last errors of messages, without counting an attempt. Messages that are
-	 * not waiting are skipped.
+	 * Replace the run records of messages. An update is skipped unless its message is
+	 * waiting, and has the same {@linkplain StoredMessage#stamp() stamp}.
 	 * @param hub the hub id
-	 * @param errors texts with at most 4,000 characters by message id. An empty string
-	 * removes the error
+	 * @param updates the updates, which apply in their order if they have the same id
 	 */
-	void replaceErrors(String hub, Map<Long, String> errors);
+	void updateRuns(String hub, List<RunUpdate> updates);
 
 	/**
-	 * Replace the last error of a waiting message, but only if that error has an expected
-	 * text. The comparison and the change must be one atomic step.
+	 * {@linkplain #updateRuns Replace the run record} of a message, but only if it has an
+	 * expected value. The comparison and the change must be one atomic step.
 	 * @param hub the hub id
-	 * @param id the message id
-	 * @param expected the text that {@link #findErrors} has returned, which is not empty
-	 * @param error the new text, with 1 to 4,000 characters
+	 * @param expected the record that {@link #findRuns} has returned
+	 * @param update the update
 	 */
-	void compareAndSetError(String hub, long id, String expected, String error);
+	void compareAndSetRun(String hub, RunRecord expected, RunUpdate update);
 
 	/**
 	 * Delete the idempotency keys of the messages that the given processes have handled,

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param attempts the number of failed attempts to handle the message
  * @param body the message as JSON
  * @param stamp distinguishes the message from any other that has had or will have the
- * same id, or 0 if the store never reuses an id. A database assigns ids again after the
- * promotion of an asynchronous standby or the restore of a backup
+ * same id, or 0 if the store will never reuse that id. A database assigns ids again after
+ * the promotion of an asynchronous standby or the restore of a backup
  * @since 0.1.0
  */
 public record StoredMessage(long id, @Nullable String key, int attempts, byte[] body, long stamp) {

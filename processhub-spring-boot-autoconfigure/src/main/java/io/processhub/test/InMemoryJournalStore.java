@@ -81,21 +81,10 @@ final class InMemoryJournalStore implements JournalStore {
 	}
 
 	@Override
-	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt,
-			List<NewMessage> entries) {
-		fail(hub, id, 0, attempts, error, retryAt, entries);
-	}
-
-	@Override
 	public void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt,
 			List<NewMessage> entries) {
-		fail(hub, message.id(), message.stamp(), attempts, error, retryAt, entries);
-	}
-
-	private void fail(String hub, long id, long stamp, int attempts, String error, @Nullable Instant retryAt,
-			List<NewMessage> entries) {
 		synchronized (this.processes) {
-			if (this.processes.messageStore().tryFail(hub, id, stamp, attempts, error, retryAt)) {
+			if (this.processes.messageStore().tryFail(hub, message, attempts, error, retryAt)) {
 				addToExisting(hub, entries);
 			}
 		}

@@ -43,6 +43,8 @@ import io.processhub.store.QueueRead;
 import io.processhub.store.Replacement;
 import io.processhub.store.RequestChange;
 import io.processhub.store.RequestResolution;
+import io.processhub.store.RunRecord;
+import io.processhub.store.RunUpdate;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.StoredRequest;
@@ -214,6 +216,11 @@ final class InMemoryMessageStore implements MessageStore {
 		return (entry != null && (stamp == 0 || (entry.stamp == stamp && entry.status != null))) ? entry : null;
 	}
 
+	private @Nullable Entry waiting(String hub, long id, long stamp) {
+		Entry entry = entry(hub, id, stamp);
+		return (entry != null && entry.status == MessageStatus.WAITING) ? entry : null;
+	}
+
 	@Override
 	public synchronized Map<String, Slice<StoredMessage>> read(String hub, List<String> processIds, int limit) {
 		Map<String, Slice<StoredMessage>> queues = new HashMap<>();
@@ -240,22 +247,18 @@ final class InMemoryMessageStore implements MessageStore {
 	}
 
 	@Override
-	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
-		tryFail(hub, id, 0, attempts, error, retryAt);
-	}
-
-	@Override
 	public void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt) {
-		tryFail(hub, message.id(), message.stamp(), attempts, error, retryAt);
+		tryFail(hub, message, attempts, error, retryAt);
 	}
 
-	synchronized boolean tryFail(String hub, long id, long stamp, int attempts, String error,
+	synchronized boolean tryFail(String hub, StoredMessage message, int attempts, String error,
 			@Nullable Instant retryAt) {
-		Entry entry = entry(hub, id, stamp);
-		if (entry != null && entry.status == MessageStatus.WAITING && entry.attempts < attempts) {
+		Entry entry = waiting(hub, message.id(), message.stamp());
+		if (entry != null && entry.attempts < attempts) {
 			entry.become((retryAt != null) ? MessageStatus.DELAYED : MessageStatus.FAILED, retryAt);
 			entry.attempts = attempts;
 			entry.error = error;
+			entry.runs = RunRecord.NONE;
 			return true;
 		}
 		return false;
@@ -373,20 +376,12 @@ final class InMemoryMessageStore implements MessageStore {
 	}
 
 	@Override
-	public synchronized void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts,
-			String error) {
-		Entry entry = entries(hub).get(id);
-		if (entry != null && entry.status == MessageStatus.WAITING) {
-			entries(hub).put(id, new Entry(id, ++this.lastStamp, message));
-			fail(hub, id, attempts, error, null);
-		}
-	}
-
-	@Override
 	public synchronized void replaceWithDeadLetter(String hub, StoredMessage replaced, NewMessage message, int attempts,
 			String error) {
-		if (entry(hub, replaced.id(), replaced.stamp()) != null) {
-			replaceWithDeadLetter(hub, replaced.id(), message, attempts, error);
+		if (waiting(hub, replaced.id(), replaced.stamp()) != null) {
+			Entry letter = new Entry(replaced.id(), ++this.lastStamp, message);
+			entries(hub).put(letter.id, letter);
+			fail(hub, letter.stored(), attempts, error, null);
 		}
 	}
 
@@ -534,31 +529,27 @@ final class InMemoryMessageStore implements MessageStore {
 	}
 
 	@Override
-	public synchronized Map<Long, String> findErrors(String hub, Collection<Long> ids) {
-		Map<Long, String> errors = new HashMap<>();
-		for (long id : ids) {
-			Entry entry = entries(hub).get(id);
-			if (entry != null && entry.status == MessageStatus.WAITING) {
-				errors.put(id, Objects.requireNonNullElse(entry.error, ""));
+	public synchronized Map<Long, RunRecord> findRuns(String hub, Collection<Long> ids) {
+		return ids.stream()
+			.flatMap((id) -> Stream.ofNullable(waiting(hub, id, 0)))
+			.collect(Collectors.toMap((entry) -> entry.id, (entry) -> entry.runs));
+	}
+
+	@Override
+	public synchronized void updateRuns(String hub, List<RunUpdate> updates) {
+		for (RunUpdate update : updates) {
+			Entry entry = waiting(hub, update.id(), update.stamp());
+			if (entry != null) {
+				entry.runs = update.record();
 			}
 		}
-		return errors;
 	}
 
 	@Override
-	public synchronized void replaceErrors(String hub, Map<Long, String> errors) {
-		errors.forEach((id, error) -> {
-			Entry entry = entries(hub).get(id);
-			if (entry != null && entry.status == MessageStatus.WAITING) {
-				entry.error = error.isEmpty() ? null : error;
-			}
-		});
-	}
-
-	@Override
-	public synchronized void compareAndSetError(String hub, long id, String expected, String error) {
-		if (expected.equals(findErrors(hub, List.of(id)).get(id))) {
-			replaceErrors(hub, Map.of(id, error));
+	public synchronized void compareAndSetRun(String hub, RunRecord expected, RunUpdate update) {
+		Entry entry = waiting(hub, update.id(), update.stamp());
+		if (entry != null && entry.runs.equals(expected)) {
+			entry.runs = update.record();
 		}
 	}
 
@@ -646,6 +637,8 @@ final class InMemoryMessageStore implements MessageStore {
 
 		private @Nullable String error;
 
+		private RunRecord runs = RunRecord.NONE;
+
 		Entry(long id, long stamp, NewMessage message) {
 			this.id = id;
 			this.stamp = stamp;
@@ -674,6 +667,7 @@ final class InMemoryMessageStore implements MessageStore {
 			copy.become(this.status, this.dueAt);
 			copy.attempts = this.attempts;
 			copy.error = this.error;
+			copy.runs = this.runs;
 			return copy;
 		}
 
@@ -683,7 +677,7 @@ final class InMemoryMessageStore implements MessageStore {
 
 		MessageInfo info(MessageStatus status) {
 			return new MessageInfo(this.id, processId(), this.message.name(), this.message.key(), status,
-					this.message.sentAt(), this.dueAt, this.attempts, this.error);
+					this.message.sentAt(), this.dueAt, this.attempts, this.error, this.runs.starts());
 		}
 
 	}

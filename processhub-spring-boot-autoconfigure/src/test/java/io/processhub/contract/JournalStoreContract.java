@@ -26,6 +26,7 @@ import io.processhub.store.StateCommit;
 import io.processhub.store.StateCommit.Change;
 import io.processhub.store.StateSave;
 import io.processhub.store.StoredJournalEntry;
+import io.processhub.store.StoredMessage;
 import io.processhub.store.StoredProcess;
 import io.processhub.store.StoredState;
 import io.processhub.store.TakeCause;
@@ -109,9 +110,9 @@ public abstract class JournalStoreContract extends MessageStoreContract {
 		takeAll("a");
 		MessageStore messages = store().messages();
 		messages.add(this.hub, List.of(new NewMessage("task", null, "Text", new byte[1], NOW, null)));
-		long id = messages.listAfter(this.hub, MessageStatus.WAITING, "", 1).get(0).id();
+		StoredMessage task = messages.readAfter(this.hub, "task", 0, 1).items().get(0);
 		for (int i = 0; i < 2; i++) {
-			journal().fail(this.hub, id, 1, "down", null, List.of(entry("a", "failed"), entry("unknown", "failed")));
+			journal().fail(this.hub, task, 1, "down", null, List.of(entry("a", "failed"), entry("unknown", "failed")));
 		}
 		assertThat(messages.listAfter(this.hub, MessageStatus.FAILED, "", 1)).hasSize(1);
 		assertThat(journalOf("a")).containsExactly("failed");

@@ -33,6 +33,8 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.ProcessStore;
 import io.processhub.store.QueueRead;
 import io.processhub.store.RemoveRequest;
+import io.processhub.store.RunRecord;
+import io.processhub.store.RunUpdate;
 import io.processhub.store.SleepRequest;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateCommit.Change;
@@ -114,45 +116,52 @@ public abstract class MessageStoreContract extends RequestStoreContract {
 			.stream()
 			.map(MessageInfo::id)
 			.toList();
-		ids.forEach((id) -> messages().fail(this.hub, id, 1, "error", null));
+		ids.forEach((id) -> messages().fail(this.hub, messages().find(this.hub, id).orElseThrow(), 1, "error", null));
 		return ids;
 	}
 
 	@Test
-	void errorIsSetOnlyIfAWaitingMessageHasTheExpectedOne() {
-		MessageStore store = messages();
+	void runRecordIsSetOnlyIfItHasTheExpectedValue() {
 		add(message("a", "1"));
-		long id = waiting("a").get(0).id();
-		assertThat(store.lastMessageId()).isPositive();
-		store.replaceErrors(this.hub, Map.of(id, "started"));
-		store.compareAndSetError(this.hub, id, "Started", "probed");
-		assertThat(store.findErrors(this.hub, List.of(id))).isEqualTo(Map.of(id, "started"));
-		store.compareAndSetError(this.hub, id, "started", "probed");
-		assertThat(store.findErrors(this.hub, List.of(id))).isEqualTo(Map.of(id, "probed"));
-		store.fail(this.hub, id, 1, "failed", null);
-		store.compareAndSetError(this.hub, id, "failed", "probed");
-		assertThat(store.listOf(this.hub, MessageStatus.FAILED, "a", 0, 1)).extracting(MessageInfo::error)
-			.containsExactly("failed");
+		StoredMessage message = waiting("a").get(0);
+		RunRecord started = new RunRecord(2, 0);
+		RunRecord probed = started.withProbe(NOW.toEpochMilli());
+		messages().updateRuns(this.hub, List.of(runs(message, started)));
+		Stream.of(started.withNextStart(), probed)
+			.forEach((other) -> messages().compareAndSetRun(this.hub, other, runs(message, probed)));
+		assertThat(messages().findRuns(this.hub, List.of(message.id()))).containsValue(started);
+		messages().compareAndSetRun(this.hub, started, runs(message, probed));
+		assertThat(messages().findRuns(this.hub, List.of(message.id()))).containsValue(probed);
 	}
 
 	@Test
-	void errorIsReplacedOnlyWhileAMessageIsWaiting() {
+	void startsAreRecordedOnlyWhileAMessageIsWaitingAndEndWithAFailure() {
 		MessageStore store = messages();
 		add(message("a", "1"));
-		long id = waiting("a").get(0).id();
-		assertThat(store.lastMessageId()).isPositive();
+		StoredMessage message = waiting("a").get(0);
+		long id = message.id();
 		assertThat(store.lastMessageId()).isGreaterThanOrEqualTo(id);
-		assertThat(store.findErrors(this.hub, List.of(id, id + 1))).isEqualTo(Map.of(id, ""));
-		store.replaceErrors(this.hub, Map.of(id, "started", -1L, ""));
-		assertThat(store.findErrors(this.hub, List.of(id))).isEqualTo(Map.of(id, "started"));
-		assertThat(store.listOf(this.hub, MessageStatus.WAITING, "a", id - 1, 1))
-			.extracting(MessageInfo::error, MessageInfo::attempts)
-			.containsExactly(tuple("started", 0));
-		store.fail(this.hub, id, 1, "failed", null);
-		store.replaceErrors(this.hub, Map.of(id, ""));
-		assertThat(store.findErrors(this.hub, List.of(id))).isEmpty();
-		assertThat(store.listOf(this.hub, MessageStatus.FAILED, "a", 0, 1)).extracting(MessageInfo::error)
-			.containsExactly("failed");
+		assertThat(store.findRuns(this.hub, List.of(id, id + 1))).isEqualTo(Map.of(id, RunRecord.NONE));
+		RunUpdate started = runs(message, new RunRecord(2, 7));
+		store.updateRuns(this.hub, List.of(runs(message, new RunRecord(1, 0)), started));
+		store.fail(this.hub, message, 1, "failed", null);
+		store.updateRuns(this.hub, List.of(started));
+		store.compareAndSetRun(this.hub, RunRecord.NONE, started);
+		assertThat(store.findRuns(this.hub, List.of(id))).isEmpty();
+		store.repeat(this.hub, id);
+		assertThat(store.findRuns(this.hub, List.of(id))).containsValue(RunRecord.NONE);
+		store.updateRuns(this.hub, List.of(runs(message, new RunRecord(1, 0)), started));
+		assertThat(store.listOf(this.hub, MessageStatus.WAITING, "a", 0, 1))
+			.extracting(MessageInfo::starts, MessageInfo::error, MessageInfo::attempts)
+			.containsExactly(tuple(2, "failed", 0));
+	}
+
+	@Test
+	void equalMessagesHaveDifferentStamps() {
+		takeUnder(10, "a");
+		add(message("a", "same"), message("a", "same"));
+		messages().save(this.hub, List.of(commit(10, 1, new Change(1, message("a", "same")))));
+		assertThat(waiting("a")).extracting(StoredMessage::stamp).hasSize(3).doesNotHaveDuplicates().doesNotContain(0L);
 	}
 
 	@Test
@@ -210,15 +219,16 @@ public abstract class MessageStoreContract extends RequestStoreContract {
 	@Test
 	void failedMessageIsKeptUntilItIsRepeatedOrDropped() {
 		add(keyed("k", "1"));
-		long id = waiting("a").get(0).id();
-		messages().fail(this.hub, id, 1, "first", NOW);
+		StoredMessage message = waiting("a").get(0);
+		long id = message.id();
+		messages().fail(this.hub, message, 1, "first", NOW);
 		messages().release(this.hub, NOW, 10);
-		messages().fail(this.hub, id, 1, "first, once more", NOW);
+		messages().fail(this.hub, message, 1, "first, once more", NOW);
 		assertThat(waiting("a")).extracting(StoredMessage::attempts).containsExactly(1);
-		messages().fail(this.hub, id, 2, "誤".repeat(4000), null);
+		messages().fail(this.hub, message, 2, "誤".repeat(4000), null);
 		messages().release(this.hub, NOW.plusSeconds(1_000_000), 10);
 		assertThat(messages().listOf(this.hub, MessageStatus.FAILED, "a", 0, 10)).containsExactly(
-				new MessageInfo(id, "a", "Text", "k", MessageStatus.FAILED, NOW, null, 2, "誤".repeat(4000)));
+				new MessageInfo(id, "a", "Text", "k", MessageStatus.FAILED, NOW, null, 2, "誤".repeat(4000), 0));
 		assertThat(messages().listOf(this.hub, MessageStatus.FAILED, "a", id, 10)).isEmpty();
 		assertThat(messages().repeat("other", id)).isEmpty();
 		assertThat(messages().repeat(this.hub, id)).contains("a");
@@ -340,6 +350,10 @@ public abstract class MessageStoreContract extends RequestStoreContract {
 		}
 		workflows.save(this.hub, List.of(commit(10, 1, new Change(1, HandledMessage.of(lost, null)),
 				new Change(1, HandledMessage.ofKey(stored.id(), "cancelled")))));
+		RunUpdate started = runs(lost, new RunRecord(1, 0));
+		workflows.updateRuns(this.hub, List.of(started));
+		workflows.compareAndSetRun(this.hub, RunRecord.NONE, started);
+		assertThat(workflows.findRuns(this.hub, List.of(stored.id()))).containsValue(RunRecord.NONE);
 		workflows.fail(this.hub, lost, 1, "error", null);
 		workflows.replaceWithDeadLetter(this.hub, lost, message("b", "dead"), 1, "error");
 		assertThat(workflows.beginRequests(this.hub, Map.of(stored.id(), "lost"))).isEmpty();
@@ -409,13 +423,14 @@ public abstract class MessageStoreContract extends RequestStoreContract {
 	void waitingMessageIsReplacedWithADeadLetterOnce() {
 		MessageStore workflows = messages();
 		add(message("a", "failure"));
-		long id = waiting("a").get(0).id();
+		StoredMessage replaced = waiting("a").get(0);
+		workflows.updateRuns(this.hub, List.of(runs(replaced, new RunRecord(1, 0))));
 		Stream.of("b", "c")
-			.forEach((to) -> workflows.replaceWithDeadLetter(this.hub, id, message(to, "request"), 3, "error"));
+			.forEach((to) -> workflows.replaceWithDeadLetter(this.hub, replaced, message(to, "request"), 3, "error"));
 		assertThat(workflows.listAfter(this.hub, MessageStatus.FAILED, "", 10))
-			.extracting(MessageInfo::processId, MessageInfo::attempts, MessageInfo::error)
-			.containsExactly(tuple("b", 3, "error"));
-		workflows.repeat(this.hub, id);
+			.extracting(MessageInfo::processId, MessageInfo::attempts, MessageInfo::error, MessageInfo::starts)
+			.containsExactly(tuple("b", 3, "error", 0));
+		workflows.repeat(this.hub, replaced.id());
 		assertThat(texts(waiting("b"))).containsExactly("request");
 	}
 
@@ -426,7 +441,7 @@ public abstract class MessageStoreContract extends RequestStoreContract {
 		long id = waiting("a").get(0).id();
 		assertThat(texts(workflows.readAfter(this.hub, "a", id, 1).items())).containsExactly("2");
 		assertThat(workflows.cancel(this.hub, "k")).isFalse();
-		workflows.fail(this.hub, id, 1, "error", NOW);
+		workflows.fail(this.hub, waiting("a").get(0), 1, "error", NOW);
 		assertThat(workflows.cancel("other-" + this.hub, "k")).isFalse();
 		assertThat(workflows.findDelayed(this.hub, "k")).contains(id);
 		assertThat(workflows.cancel(this.hub, "k")).isTrue();
@@ -499,6 +514,10 @@ public abstract class MessageStoreContract extends RequestStoreContract {
 
 	private static NewMessage message(String id, String text) {
 		return new NewMessage(id, null, "Text", bytes(text), NOW, null);
+	}
+
+	private static RunUpdate runs(StoredMessage message, RunRecord record) {
+		return new RunUpdate(message.id(), message.stamp(), record);
 	}
 
 	private static NewMessage keyed(String key, String text) {

@@ -125,7 +125,7 @@ public abstract class RequestStoreContract extends ProcessStoreContract {
 		commit("parent", open("1", "step", null), open("2", "step", null), open("3", "step", null), message("1"),
 				message("2"), message("3"), message("orphan"));
 		commit("parent", new Cancel("2"));
-		requests().fail(this.hub, messageId("3"), 1, "failed", LATER);
+		requests().fail(this.hub, requests().find(this.hub, messageId("3")).orElseThrow(), 1, "failed", LATER);
 		Map<Long, String> attempts = Stream.of("1", "2", "3", "orphan")
 			.collect(Collectors.toMap(this::messageId, Function.identity()));
 		assertThat(requests().beginRequests(this.hub, attempts)).containsOnly(messageId("1"), messageId("orphan"));

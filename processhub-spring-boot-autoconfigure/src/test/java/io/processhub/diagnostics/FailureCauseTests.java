@@ -32,7 +32,7 @@ class FailureCauseTests {
 			""")
 	void idsAndNumbersAreMasked(String error, String pattern) {
 		MessageInfo letter = new MessageInfo(1, "cart/ann", "Mail", null, MessageStatus.FAILED, Instant.EPOCH, null, 1,
-				error);
+				error, 0);
 		assertThat(FailureCause.of(letter)).isEqualTo(new FailureCause("Mail", "Broken", pattern));
 	}
 

@@ -45,6 +45,8 @@ import io.processhub.StoredQuery;
 import io.processhub.durable.Journal.Entry;
 import io.processhub.durable.Journal.Script;
 import io.processhub.process.When;
+import io.processhub.store.ProcessStore;
+import io.processhub.test.InMemoryProcessStore;
 import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTest;
 import io.processhub.test.ProcessHubTester;
@@ -236,8 +238,22 @@ class DurableMessageTests {
 		this.hub.send("copied-1", "look", DURABLE.key("k"));
 		this.tester.awaitQuiet();
 		this.hub.call("copied-1", "look").join();
-		assertThat(seen.get(0)).matches("#\\d+ acme");
+		assertThat(seen.get(0)).matches("#\\d+-\\p{XDigit}+ acme");
 		assertThat(seen).containsExactly(seen.get(0), seen.get(0), "k null", "none null");
+	}
+
+	@Test
+	void messageThatGetsTheIdOfALostOneHasAnotherKey(@Autowired ProcessStore store) {
+		List<String> keys = new CopyOnWriteArrayList<>();
+		this.script.on("look", (context) -> keys.add(context.messageKey().orElseThrow()));
+		Runnable restore = ((InMemoryProcessStore) store).backUp(this.hub.hubId());
+		for (int i = 0; i < 2; i++) {
+			this.hub.send("copied-1", "look", DURABLE).join();
+			this.time.advance(Duration.ofSeconds(5));
+			restore.run();
+		}
+		assertThat(keys).hasSize(2).doesNotHaveDuplicates();
+		assertThat(keys.get(1)).startsWith(keys.get(0).split("-")[0] + "-");
 	}
 
 	@Test

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -26,6 +25,8 @@ import io.processhub.annotation.Durability;
 import io.processhub.store.MessagePolicy;
 import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
+import io.processhub.store.RunRecord;
+import io.processhub.store.RunUpdate;
 import io.processhub.store.jackson.JacksonStoreCodec;
 import io.processhub.supervisor.definition.OnDemand;
 import io.processhub.supervisor.definition.ProcessType;
@@ -100,11 +101,11 @@ class LostMessageRunTests {
 		restart();
 		IntStream.range(0, 100).forEach((i) -> send("p" + i, "first" + i, "second" + i));
 		advance(1);
-		then(store).should(never()).findErrors(any(), any());
+		then(store).should(never()).findRuns(any(), any());
 		restart();
 		assertThat(this.begun).hasSize(100);
-		then(store).should(atMost(10)).findErrors(any(), any());
-		then(store).should(atMost(10)).replaceErrors(any(), any());
+		then(store).should(atMost(10)).findRuns(any(), any());
+		then(store).should(atMost(10)).updateRuns(any(), any());
 		restart();
 		restart();
 		assertThat(this.begun).hasSizeLessThan(20);
@@ -127,8 +128,7 @@ class LostMessageRunTests {
 		assertThat(this.cluster.await(this.node.hub.<String>call(waiting, "call"))).isEqualTo("call");
 		advance(65);
 		assertThat(this.begun).contains(waiting);
-		assertThat(messages(MessageStatus.WAITING)).extracting(MessageInfo::error)
-			.containsExactlyInAnyOrder("Starts without a result: 2", "Starts without a result: 3");
+		assertThat(messages(MessageStatus.WAITING)).extracting(MessageInfo::starts).containsExactlyInAnyOrder(2, 3);
 	}
 
 	@Test
@@ -138,12 +138,12 @@ class LostMessageRunTests {
 		send("p1", "innocent");
 		advance(1);
 		long id = messages(MessageStatus.WAITING).get(0).id();
-		store.replaceErrors("test", Map.of(id, "Starts without a result: 3"));
+		store.updateRuns("test", List.of(new RunUpdate(id, 0, new RunRecord(3, 0))));
 		willAnswer((invocation) -> {
-			Object errors = invocation.callRealMethod();
-			store.replaceErrors("test", Map.of(id, "Starts without a result: 2"));
-			return errors;
-		}).willCallRealMethod().given(store).findErrors(any(), any());
+			Object records = invocation.callRealMethod();
+			store.updateRuns("test", List.of(new RunUpdate(id, 0, new RunRecord(2, 0))));
+			return records;
+		}).willCallRealMethod().given(store).findRuns(any(), any());
 		this.hangs = (message) -> false;
 		restart();
 		advance(90);
@@ -162,9 +162,9 @@ class LostMessageRunTests {
 			restore.run();
 			store.add("test", List.of(new NewMessage("absent", null, "Text", new byte[1], Instant.EPOCH, null)));
 			throw new IllegalStateException("The connection is broken");
-		}).willCallRealMethod().given(store).replaceErrors(any(), any());
+		}).willCallRealMethod().given(store).updateRuns(any(), any());
 		restart();
-		assertThat(messages(MessageStatus.WAITING)).singleElement().extracting(MessageInfo::error).isNull();
+		assertThat(messages(MessageStatus.WAITING)).extracting(MessageInfo::starts).containsExactly(0);
 	}
 
 	@Test
@@ -173,10 +173,10 @@ class LostMessageRunTests {
 		send("p1", "slow");
 		advance(1);
 		restart();
-		assertThat(messages(MessageStatus.WAITING).get(0).error()).isNotNull();
+		assertThat(messages(MessageStatus.WAITING).get(0).starts()).isEqualTo(1);
 		this.node.engine.stop(Duration.ofSeconds(30));
 		advance(1);
-		assertThat(messages(MessageStatus.WAITING).get(0).error()).isNull();
+		assertThat(messages(MessageStatus.WAITING).get(0).starts()).isZero();
 	}
 
 	private void restart() {

@@ -91,8 +91,7 @@ class LostRunTests extends AbstractTaskQueueTests {
 			advance(2);
 		}
 		assertThat(running()).hasSize(1);
-		assertThat(messages(MessageStatus.WAITING)).extracting(MessageInfo::error)
-			.containsExactly("Starts without a result: 1");
+		assertThat(messages(MessageStatus.WAITING)).extracting(MessageInfo::starts).containsExactly(1);
 	}
 
 	@Test
@@ -105,7 +104,7 @@ class LostRunTests extends AbstractTaskQueueTests {
 		advance(1);
 		assertThat(running()).hasSize(1);
 		this.cluster.kill(second);
-		assertThat(messages(MessageStatus.WAITING)).singleElement().extracting(MessageInfo::error).isNull();
+		assertThat(messages(MessageStatus.WAITING)).extracting(MessageInfo::starts).containsExactly(0);
 	}
 
 	@Test
@@ -124,7 +123,7 @@ class LostRunTests extends AbstractTaskQueueTests {
 	void startOfANewTaskIsNotRecorded() {
 		submit(join("m1"), "a", 1);
 		assertThat(running()).hasSize(1);
-		assertThat(messages(MessageStatus.WAITING)).singleElement().extracting(MessageInfo::error).isNull();
+		assertThat(messages(MessageStatus.WAITING)).extracting(MessageInfo::starts).containsExactly(0);
 	}
 
 	private void crash(int times, int secondsAfterEach) {

@@ -295,9 +295,11 @@ abstract class FrozenDatabaseContract {
 	@Test
 	void runsThatTheCrashHasLostAreCountedAndRepeated() {
 		this.shop.awaitRuns("suspect message", "suspect task", "suspect after a failure", "running task");
-		assertThat(this.shop.suspectErrors()).hasSize(3)
-			.allSatisfy((name, error) -> assertThat(error).startsWith("Starts without a result: 2"));
-		assertThat(this.shop.suspectErrors().get("suspect after a failure")).contains("The partner is unavailable");
+		assertThat(this.shop.suspects()).hasSize(3)
+			.allSatisfy((name, message) -> assertThat(message.starts()).isEqualTo(2));
+		assertThat(this.shop.suspects().get("suspect after a failure").error()).contains("The partner is unavailable")
+			.doesNotContain("Starts");
+		assertThat(this.shop.suspects().get("suspect message").error()).isNull();
 		this.shop.awaitFinished("desk-suspect", "suspect message");
 		this.shop.awaitFinished("order-running", "start a task", "running task: reply running task");
 	}

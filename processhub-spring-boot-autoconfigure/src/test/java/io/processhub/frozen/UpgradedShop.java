@@ -160,10 +160,10 @@ final class UpgradedShop implements AutoCloseable {
 	}
 
 	/**
-	 * Return the errors that the suspects of the crash had while they ran, by name.
+	 * Return the suspects of the crash as they were listed while they ran, by name.
 	 */
-	Map<String, String> suspectErrors() {
-		return Map.copyOf(this.script.suspectErrors);
+	Map<String, MessageInfo> suspects() {
+		return Map.copyOf(this.script.suspects);
 	}
 
 	List<MessageInfo> messages(MessageStatus status, String id) {
@@ -206,7 +206,7 @@ final class UpgradedShop implements AutoCloseable {
 
 		private final Queue<String> runs = new ConcurrentLinkedQueue<>();
 
-		private final Map<String, String> suspectErrors = new ConcurrentHashMap<>();
+		private final Map<String, MessageInfo> suspects = new ConcurrentHashMap<>();
 
 		private final Supplier<ProcessHubOperations> hub;
 
@@ -236,7 +236,7 @@ final class UpgradedShop implements AutoCloseable {
 					.items()
 					.stream()
 					.filter((message) -> name.replace(' ', '-').equals(message.key()))
-					.forEach((message) -> this.suspectErrors.put(name, String.valueOf(message.error())));
+					.forEach((message) -> this.suspects.put(name, message));
 			}
 			this.runs.add(name);
 		}

@@ -198,7 +198,7 @@ final class SimulationRun {
 			.reliableMessages()
 			.listAfter("sim", MessageStatus.WAITING, "", Integer.MAX_VALUE)
 			.stream()
-			.anyMatch((message) -> String.valueOf(message.error()).startsWith("Starts without a result: 2"));
+			.anyMatch((message) -> message.starts() == 2);
 	}
 
 	/**

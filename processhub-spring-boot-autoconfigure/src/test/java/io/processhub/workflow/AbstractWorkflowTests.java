@@ -29,6 +29,8 @@ import io.processhub.StoredQuery;
 import io.processhub.process.ProcessContext;
 import io.processhub.process.StateProjection;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.RunRecord;
+import io.processhub.store.RunUpdate;
 import io.processhub.test.ManualTime;
 import io.processhub.test.ProcessHubTest;
 import io.processhub.test.ProcessHubTester;
@@ -109,7 +111,7 @@ abstract class AbstractWorkflowTests {
 	 * Record that the only message has lost all its runs, and let a node crash.
 	 */
 	void loseAllRuns(ProcessStore store) {
-		store.messages().replaceErrors("default", Map.of(messages().get(0).id(), "Starts without a result: 3"));
+		store.messages().updateRuns("default", List.of(new RunUpdate(messages().get(0).id(), 0, new RunRecord(3, 0))));
 		this.tester.startNode("crashing").kill();
 	}
 

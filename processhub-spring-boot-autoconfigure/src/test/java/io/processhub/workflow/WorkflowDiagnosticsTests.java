@@ -29,6 +29,7 @@ import io.processhub.diagnostics.HubDiagnostics;
 import io.processhub.diagnostics.ReportJson;
 import io.processhub.diagnostics.StatusWords;
 import io.processhub.store.ProcessStore;
+import io.processhub.store.StoredMessage;
 import io.processhub.workflow.Clerk.Declined;
 import io.processhub.workflow.Clerk.Work;
 import io.processhub.workflow.Jobs.Job;
@@ -127,7 +128,8 @@ class WorkflowDiagnosticsTests extends AbstractWorkflowTests {
 	@Test
 	void bulkDropReachesTheFailureHandler(@Autowired ProcessStore store) {
 		request("missing", "a");
-		store.messages().fail(this.hub.hubId(), messages().get(0).id(), 1, "error", null);
+		StoredMessage message = store.messages().find(this.hub.hubId(), messages().get(0).id()).orElseThrow();
+		store.messages().fail(this.hub.hubId(), message, 1, "error", null);
 		dropAll();
 		assertThat(log(REQUESTER)).containsExactly("ask", "unknown a");
 	}

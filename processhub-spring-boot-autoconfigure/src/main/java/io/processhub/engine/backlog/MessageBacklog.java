@@ -74,7 +74,7 @@ public final class MessageBacklog {
 				}
 				if (wanted) {
 					found.add(new MessageInfo(row.id(), row.processId(), row.name(), row.key(), query.status(),
-							row.sentAt(), row.dueAt(), row.attempts(), row.error()));
+							row.sentAt(), row.dueAt(), row.attempts(), row.error(), row.starts()));
 				}
 				// Advance the cursor. WAITING or STUCK is decided per process, so if this
 				// row has the wrong status, skip all remaining messages of its process

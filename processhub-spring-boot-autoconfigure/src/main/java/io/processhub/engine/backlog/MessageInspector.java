@@ -143,7 +143,8 @@ public final class MessageInspector {
 		return this.notifier.isStuck(row.processId())
 				? new Cause(Status.STUCK,
 						StringUtils.capitalize(recipient) + " " + this.notifier.whyStuck(row.processId()))
-				: new Cause(Status.WAITING, "The message is queued for %s, or is being handled".formatted(recipient));
+				: new Cause(Status.WAITING, "The message is queued for %s, or is being handled".formatted(recipient)
+						+ ((row.starts() > 0) ? ". Starts without a result: " + row.starts() : ""));
 	}
 
 	private record Cause(Status status, String reason) {

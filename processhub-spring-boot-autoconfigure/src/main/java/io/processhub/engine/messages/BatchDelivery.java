@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 import io.processhub.engine.protocol.FailureCode;
+import io.processhub.store.RunRecord;
 import io.processhub.store.StoredMessage;
 import io.processhub.supervisor.DurableDelivery;
 import io.processhub.supervisor.Recipient;

@@ -132,7 +132,15 @@ public final class ReceivedMessage implements DurableMessage {
 	public String key() {
 		return Objects.requireNonNullElseGet(this.stored.key(),
 				() -> (document().workflow() != null && !document().outcome())
-						? document().requestKey().orElse(document().header().id()) : "#" + id());
+						? document().requestKey().orElse(document().header().id()) : generatedKey());
+	}
+
+	/**
+	 * Return a key that no other message gets, even if the database reuses the id.
+	 */
+	private String generatedKey() {
+		long stamp = this.stored.stamp();
+		return "#" + id() + ((stamp != 0) ? "-" + Long.toHexString(stamp) : "");
 	}
 
 	@Override

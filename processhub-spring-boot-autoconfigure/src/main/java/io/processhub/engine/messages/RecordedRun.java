@@ -13,6 +13,8 @@ import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
+import io.processhub.store.RunRecord;
+import io.processhub.store.RunUpdate;
 import io.processhub.store.StoredMessage;
 
 /**
@@ -143,7 +145,8 @@ public final class RecordedRun {
 		long now = this.owner.context.scheduler().sharedTimeMillis();
 		if (record.probedAt() == 0) {
 			// If the record has changed, the first read finds no probe, and ends the wait
-			return this.owner.records.writeProbe(this.id, record, now)
+			return this.owner.records
+				.writeIfUnchanged(record, new RunUpdate(this.id, this.stamp, record.withProbe(now)))
 				.thenCompose((done) -> awaitAnswer(now, PROBE_READS));
 		}
 		return awaitAnswer(record.probedAt(), (now - record.probedAt() < PROBE_EXPIRY.toMillis()) ? PROBE_READS : 0);
@@ -181,7 +184,7 @@ public final class RecordedRun {
 
 	private synchronized CompletionStage<Boolean> write(RunRecord record) {
 		CompletionStage<Boolean> written = this.pending
-			.thenCompose((previous) -> this.owner.records.write(this.id, this.stamp, record));
+			.thenCompose((previous) -> this.owner.records.write(new RunUpdate(this.id, this.stamp, record)));
 		this.pending = written;
 		return written;
 	}

@@ -5,13 +5,14 @@
 
 package io.processhub.engine.messages;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 import io.processhub.engine.support.HubContext;
+import io.processhub.store.RunRecord;
+import io.processhub.store.RunUpdate;
 
 /**
  * Reads and writes {@link RunRecord run records}, with retries. Concurrent requests share
@@ -19,9 +20,9 @@ import io.processhub.engine.support.HubContext;
  */
 final class RunRecords {
 
-	private final RequestBatcher<List<Long>, Map<Long, String>> reads;
+	private final RequestBatcher<List<Long>, Map<Long, RunRecord>> reads;
 
-	private final RequestBatcher<Write, Boolean> writes;
+	private final RequestBatcher<RunUpdate, Boolean> writes;
 
 	private final MessageTable table;
 
@@ -36,52 +37,38 @@ final class RunRecords {
 	 */
 	CompletionStage<Map<Long, RunRecord>> read(List<Long> ids) {
 		return this.reads.submit(ids)
-			.thenApply((errors) -> ids.stream()
-				.filter(errors::containsKey)
-				.collect(Collectors.toMap((id) -> id, (id) -> RunRecord.parse(errors.getOrDefault(id, "")))))
+			.thenApply((records) -> ids.stream()
+				.filter(records::containsKey)
+				.collect(Collectors.toMap((id) -> id, (id) -> records.getOrDefault(id, RunRecord.NONE))))
 			.exceptionallyCompose((failure) -> this.table.retry(failure, () -> read(ids)));
 	}
 
-	private CompletionStage<Map<Long, String>> readAll(List<List<Long>> batch) {
+	private CompletionStage<Map<Long, RunRecord>> readAll(List<List<Long>> batch) {
 		List<Long> ids = batch.stream().flatMap(List::stream).distinct().toList();
-		return this.table.query((store, hub) -> this.table.store().findErrors(hub, ids));
+		return this.table.query((store, hub) -> store.findRuns(hub, ids));
 	}
 
 	/**
 	 * Write a record. If its batch fails, the record is retried alone, so that a locked
-	 * row does not hold up other messages. The failure may have been a failover of the
-	 * database, after which the id can belong to another message.
+	 * row does not hold up other messages.
 	 */
-	CompletionStage<Boolean> write(long id, long stamp, RunRecord record) {
-		Write write = new Write(id, MessageTable.toStorable(record.text()));
-		return this.writes.submit(write)
-			.exceptionallyCompose((failure) -> this.table.changeWithRetries((store, hub) -> {
-				if (this.table.store().find(hub, id).filter((message) -> message.stamp() == stamp).isPresent()) {
-					MessageTable.writeError(write.text(), new RunRecord(record.starts(), record.probedAt(), "").text(),
-							(text) -> this.table.store().replaceErrors(hub, Map.of(id, text)));
-				}
-			}));
+	CompletionStage<Boolean> write(RunUpdate update) {
+		return this.writes.submit(update)
+			.exceptionallyCompose(
+					(failure) -> this.table.changeWithRetries((store, hub) -> store.updateRuns(hub, List.of(update))));
 	}
 
 	/**
-	 * Add a probe to a record, unless the record has changed since it was read. The node
-	 * of the last run may have removed its start in the meantime, and a plain write would
+	 * Write a record, unless it has changed since it was read. The node of the last run
+	 * may have removed its start in the meantime, and a plain write of a probe would
 	 * restore that start.
 	 */
-	CompletionStage<Boolean> writeProbe(long id, RunRecord read, long probedAt) {
-		String probed = MessageTable.toStorable(read.withProbe(probedAt).text());
-		return this.table
-			.changeWithRetries((store, hub) -> this.table.store().compareAndSetError(hub, id, read.text(), probed));
+	CompletionStage<Boolean> writeIfUnchanged(RunRecord read, RunUpdate update) {
+		return this.table.changeWithRetries((store, hub) -> store.compareAndSetRun(hub, read, update));
 	}
 
-	private CompletionStage<Boolean> writeAll(List<Write> batch) {
-		Map<Long, String> errors = new HashMap<>();
-		batch.forEach((write) -> errors.put(write.id(), write.text()));
-		return this.table.change((store, hub) -> this.table.store().replaceErrors(hub, errors));
-	}
-
-	private record Write(long id, String text) {
-
+	private CompletionStage<Boolean> writeAll(List<RunUpdate> batch) {
+		return this.table.change((store, hub) -> store.updateRuns(hub, batch));
 	}
 
 }

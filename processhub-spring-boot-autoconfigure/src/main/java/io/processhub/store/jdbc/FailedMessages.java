@@ -82,10 +82,10 @@ final class FailedMessages {
 
 	private void complete(String hub, List<Long> ids, Function<StoredMessage, Optional<NewMessage>> outcomes) {
 		List<CompletedMessage> completed = new ArrayList<>();
-		RowsById.query(this.jdbc, "SELECT ID, MESSAGE_KEY, ATTEMPTS, BODY FROM " + this.table, "ID", "ORDER BY ID", hub,
-				ids, (row) -> {
+		RowsById.query(this.jdbc, "SELECT ID, MESSAGE_KEY, ATTEMPTS, BODY, STAMP FROM " + this.table, "ID",
+				"ORDER BY ID", hub, ids, (row) -> {
 					StoredMessage letter = new StoredMessage(row.getLong(1), row.getString(2), row.getInt(3),
-							row.getBytes(4));
+							row.getBytes(4), row.getLong(5));
 					completed.add(new CompletedMessage(new HandledMessage(letter.id(), null),
 							outcomes.apply(letter).orElse(null), "", 0));
 				});

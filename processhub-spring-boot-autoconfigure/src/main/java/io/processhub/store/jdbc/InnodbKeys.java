@@ -101,10 +101,8 @@ final class InnodbKeys implements TransactionSynchronization {
 		Set<Long> tried = new HashSet<>();
 		// Look again after a miss, because another transaction may have replaced the row
 		for (Long id = findCommitted(key, phases); id != null && tried.add(id); id = findCommitted(key, phases)) {
-			if (this.jdbc.update(
-					"UPDATE " + this.table + " SET STATUS = " + MessageRows.HANDLED
-							+ ", DUE_AT = 0, BODY = NULL, LAST_ERROR = NULL WHERE ID = ?" + MessageRows.IF_DELAYED,
-					id) > 0) {
+			if (this.jdbc.update("UPDATE " + this.table + " SET STATUS = " + MessageRows.HANDLED + ", DUE_AT = 0, "
+					+ MessageRows.ERASE + " WHERE ID = ?" + MessageRows.IF_DELAYED, id) > 0) {
 				this.cancelled.put(key, id);
 				return true;
 			}
@@ -145,10 +143,10 @@ final class InnodbKeys implements TransactionSynchronization {
 	private boolean reuse(long id, NewMessage message) {
 		return message.dueAt() != null && this.jdbc.update(
 				"UPDATE " + this.table + " SET STATUS = " + MessageRows.DELAYED
-						+ ", PROCESS_ID = ?, DUE_AT = ?, NAME = ?, BODY = ?, SENT_AT = ?, FORMAT = "
+						+ ", PROCESS_ID = ?, DUE_AT = ?, NAME = ?, BODY = ?, SENT_AT = ?, STAMP = ?, FORMAT = "
 						+ MessageRows.FORMAT + IF_CANCELLED + " AND ATTEMPTS = 0",
 				message.processId(), MessageRows.time(message.dueAt()), message.name(), message.body(),
-				message.sentAt().toEpochMilli(), id) > 0;
+				message.sentAt().toEpochMilli(), MessageRows.newStamp(), id) > 0;
 	}
 
 	/**

@@ -88,24 +88,13 @@ final class JdbcJournalStore implements JournalStore {
 	}
 
 	@Override
-	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt,
-			List<NewMessage> entries) {
-		fail(hub, id, 0, attempts, error, retryAt, entries);
-	}
-
-	@Override
 	public void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt,
-			List<NewMessage> entries) {
-		fail(hub, message.id(), message.stamp(), attempts, error, retryAt, entries);
-	}
-
-	private void fail(String hub, long id, long stamp, int attempts, String error, @Nullable Instant retryAt,
 			List<NewMessage> entries) {
 		this.access.change(() -> {
 			// Lock processes before messages, as a save does, to avoid deadlocks
 			List<NewMessage> accepted = lockProcesses(hub, entries);
-			this.transaction.locks().checkMessages(hub, Stream.of(id));
-			if (this.messages.fail(this.jdbc, id, stamp, attempts, error, retryAt)) {
+			this.transaction.locks().checkMessages(hub, Stream.of(message.id()));
+			if (this.messages.fail(this.jdbc, message, attempts, error, retryAt)) {
 				this.rows.add(this.jdbc, hub, accepted);
 			}
 			return true;

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -46,6 +45,8 @@ import io.processhub.store.QueueRead;
 import io.processhub.store.Replacement;
 import io.processhub.store.RequestResolution;
 import io.processhub.store.RequestStore;
+import io.processhub.store.RunRecord;
+import io.processhub.store.RunUpdate;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StoredMessage;
 import io.processhub.store.StoredRequest;
@@ -83,6 +84,8 @@ final class JdbcMessageStore implements MessageStore {
 
 	private final FailedMessages failed;
 
+	private final MessageRuns runs;
+
 	private final LockTimeouts locks;
 
 	private final JdbcTemplate jdbc;
@@ -119,6 +122,7 @@ final class JdbcMessageStore implements MessageStore {
 		this.pauses = new PausedTasks(jdbc, this.access, table);
 		this.requests = new JdbcRequestStore(jdbc, this.access, table, rows);
 		this.failed = new FailedMessages(jdbc, table, rows);
+		this.runs = new MessageRuns(jdbc, table);
 		this.locks = transaction.locks();
 		this.settled = new SettledIds(jdbc, table);
 		this.polls = new IncrementalPolls(jdbc, transaction, table, this.settled, clock);
@@ -218,14 +222,8 @@ final class JdbcMessageStore implements MessageStore {
 	}
 
 	@Override
-	public void fail(String hub, long id, int attempts, String error, @Nullable Instant retryAt) {
-		change(hub, id, () -> this.rows.fail(this.jdbc, id, 0, attempts, error, retryAt));
-	}
-
-	@Override
 	public void fail(String hub, StoredMessage message, int attempts, String error, @Nullable Instant retryAt) {
-		change(hub, message.id(),
-				() -> this.rows.fail(this.jdbc, message.id(), message.stamp(), attempts, error, retryAt));
+		change(hub, message.id(), () -> this.rows.fail(this.jdbc, message, attempts, error, retryAt));
 	}
 
 	@Override
@@ -322,26 +320,14 @@ final class JdbcMessageStore implements MessageStore {
 	}
 
 	@Override
-	public void replaceWithDeadLetter(String hub, long id, NewMessage message, int attempts, String error) {
-		replaceWithDeadLetter(hub, id, 0, message, attempts, error);
-	}
-
-	@Override
 	public void replaceWithDeadLetter(String hub, StoredMessage replaced, NewMessage message, int attempts,
 			String error) {
-		replaceWithDeadLetter(hub, replaced.id(), replaced.stamp(), message, attempts, error);
-	}
-
-	private void replaceWithDeadLetter(String hub, long id, long stamp, NewMessage message, int attempts,
-			String error) {
-		change(hub, id,
-				() -> this.jdbc.update(
-						"UPDATE " + this.table
-								+ " SET STATUS = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, ATTEMPTS = ?, LAST_ERROR = ?, "
-								+ "MESSAGE_KEY = ? WHERE ID = ?" + AND_STATUS + "= " + MessageRows.WAITING
-								+ MessageStamps.condition(this.jdbc),
-						MessageRows.FAILED, message.processId(), message.name(), message.body(), attempts, error,
-						new SqlParameterValue(Types.VARCHAR, message.key()), id, stamp));
+		change(hub, replaced.id(), () -> this.jdbc.update("UPDATE " + this.table
+				+ " SET STATUS = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, ATTEMPTS = ?, LAST_ERROR = ?, MESSAGE_KEY = ?, "
+				+ "STAMP = ?, " + MessageRows.RESET_RUNS + " WHERE ID = ?" + MessageRows.IF_WAITING
+				+ MessageRows.IF_STAMP, MessageRows.FAILED, message.processId(), message.name(), message.body(),
+				attempts, error, new SqlParameterValue(Types.VARCHAR, message.key()), MessageRows.newStamp(),
+				replaced.id(), replaced.stamp()));
 	}
 
 	@Override
@@ -353,7 +339,7 @@ final class JdbcMessageStore implements MessageStore {
 	@Override
 	public Optional<StoredMessage> find(String hub, long id) {
 		return this.access.read(() -> this.jdbc.query(
-				"SELECT MESSAGE_KEY, ATTEMPTS, BODY, " + MessageStamps.expression(this.jdbc) + " FROM " + this.table
+				"SELECT MESSAGE_KEY, ATTEMPTS, BODY, STAMP FROM " + this.table
 						+ " WHERE ID = ? AND HUB_ID = ? AND BODY IS NOT NULL",
 				(row, number) -> new StoredMessage(id, row.getString(1), row.getInt(2), row.getBytes(3),
 						row.getLong(4)),
@@ -464,35 +450,21 @@ final class JdbcMessageStore implements MessageStore {
 	}
 
 	@Override
-	public Map<Long, String> findErrors(String hub, Collection<Long> ids) {
-		return this.access.read(() -> {
-			Map<Long, String> errors = new HashMap<>();
-			RowsById.query(this.jdbc, "SELECT ID, LAST_ERROR FROM " + this.table, "ID",
-					AND_STATUS + "= " + MessageRows.WAITING, hub, ids,
-					(row) -> errors.put(row.getLong(1), Objects.requireNonNullElse(row.getString(2), "")));
-			return errors;
+	public Map<Long, RunRecord> findRuns(String hub, Collection<Long> ids) {
+		return this.access.read(() -> this.runs.find(hub, ids));
+	}
+
+	@Override
+	public void updateRuns(String hub, List<RunUpdate> updates) {
+		this.access.change(() -> {
+			this.locks.checkMessages(hub, updates.stream().map(RunUpdate::id).distinct());
+			return this.runs.update(updates);
 		});
 	}
 
 	@Override
-	public void replaceErrors(String hub, Map<Long, String> errors) {
-		List<Object[]> arguments = new ArrayList<>();
-		new TreeMap<>(errors).forEach((id, error) -> arguments
-			.add(new Object[] { new SqlParameterValue(Types.VARCHAR, error.isEmpty() ? null : error), id }));
-		this.access.change(() -> {
-			this.locks.checkMessages(hub, errors.keySet().stream());
-			return this.jdbc.batchUpdate("UPDATE " + this.table + " SET LAST_ERROR = ? WHERE ID = ?" + AND_STATUS + "= "
-					+ MessageRows.WAITING, arguments);
-		});
-	}
-
-	@Override
-	public void compareAndSetError(String hub, long id, String expected, String error) {
-		this.access.change(() -> {
-			this.locks.checkMessages(hub, Stream.of(id));
-			return this.jdbc.update("UPDATE " + this.table + " SET LAST_ERROR = ? WHERE ID = ? AND LAST_ERROR = ?"
-					+ AND_STATUS + "= " + MessageRows.WAITING, error, id, expected);
-		});
+	public void compareAndSetRun(String hub, RunRecord expected, RunUpdate update) {
+		change(hub, update.id(), () -> this.runs.compareAndSet(expected, update));
 	}
 
 	@Override

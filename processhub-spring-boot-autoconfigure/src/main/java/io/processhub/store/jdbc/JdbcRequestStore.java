@@ -167,9 +167,7 @@ final class JdbcRequestStore implements RequestStore {
 
 	private Map<String, List<StoredMessage>> readMessages(String hub, List<String> requestIds) {
 		Map<String, List<StoredMessage>> messages = new HashMap<>();
-		RowsById.query(this.jdbc,
-				"SELECT REQUEST_ID, ID, MESSAGE_KEY, ATTEMPTS, BODY, "
-						+ MessageStamps.expression(this.jdbc) + " FROM " + this.messageTable,
+		RowsById.query(this.jdbc, "SELECT REQUEST_ID, ID, MESSAGE_KEY, ATTEMPTS, BODY, STAMP FROM " + this.messageTable,
 				"REQUEST_ID", "AND BODY IS NOT NULL", hub, requestIds,
 				(row) -> messages.computeIfAbsent(row.getString(1), (id) -> new ArrayList<>())
 					.add(new StoredMessage(row.getLong(2), row.getString(3), row.getInt(4), row.getBytes(5),
@@ -236,7 +234,7 @@ final class JdbcRequestStore implements RequestStore {
 		return this.access.read(() -> {
 			Map<String, List<MessageInfo>> messages = new HashMap<>();
 			RowsById.query(this.jdbc,
-					"SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, STATUS, SENT_AT, DUE_AT, ATTEMPTS, LAST_ERROR, REQUEST_ID FROM "
+					"SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, STATUS, SENT_AT, DUE_AT, ATTEMPTS, LAST_ERROR, REQUEST_ID, STARTS FROM "
 							+ this.messageTable,
 					"REQUEST_ID", "AND BODY IS NOT NULL", hub, requestIds,
 					(row) -> messages.computeIfAbsent(row.getString(10), (id) -> new ArrayList<>()).add(info(row)));
@@ -252,7 +250,8 @@ final class JdbcRequestStore implements RequestStore {
 			default -> MessageStatus.FAILED;
 		};
 		return new MessageInfo(row.getLong(1), row.getString(2), row.getString(3), row.getString(4), status,
-				Instant.ofEpochMilli(row.getLong(6)), MessageRows.time(row, 7), row.getInt(8), row.getString(9));
+				Instant.ofEpochMilli(row.getLong(6)), MessageRows.time(row, 7), row.getInt(8), row.getString(9),
+				row.getInt(11));
 	}
 
 	@Override

@@ -91,10 +91,11 @@ final class MessageKeys {
 	 */
 	private boolean overwrite(JdbcTemplate jdbc, long id, NewMessage message) {
 		return message.dueAt() != null && jdbc.update(
-				"UPDATE " + this.table + " SET PROCESS_ID = ?, DUE_AT = ?, NAME = ?, BODY = ?, SENT_AT = ?, FORMAT = "
+				"UPDATE " + this.table
+						+ " SET PROCESS_ID = ?, DUE_AT = ?, NAME = ?, BODY = ?, SENT_AT = ?, STAMP = ?, FORMAT = "
 						+ MessageRows.FORMAT + " WHERE ID = ? AND ATTEMPTS = 0 AND STATUS + 0 = " + MessageRows.DELAYED,
 				message.processId(), MessageRows.time(message.dueAt()), message.name(), message.body(),
-				message.sentAt().toEpochMilli(), id) > 0;
+				message.sentAt().toEpochMilli(), MessageRows.newStamp(), id) > 0;
 	}
 
 	/**

@@ -49,7 +49,7 @@ final class MessageQueues {
 	private static final int MAX_UNION_PARTS = 32;
 
 	private static final String SELECT = "SELECT PROCESS_ID, ID, MESSAGE_KEY, ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= "
-			+ MAX_BATCHED_BODY_SIZE + " THEN BODY END AS SMALL_BODY, ";
+			+ MAX_BATCHED_BODY_SIZE + " THEN BODY END AS SMALL_BODY, STAMP";
 
 	private final JdbcTemplate jdbc;
 
@@ -67,8 +67,8 @@ final class MessageQueues {
 		this.dialect = SingletonSupplier.of(() -> Dialect.of(jdbc));
 		this.readByArray = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()),
 				"SELECT M.* FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[])) "
-						+ "U (RECIPIENT, AFTER_ID, MAX_ROWS), LATERAL (" + SELECT + MessageStamps.POSTGRESQL + " FROM "
-						+ table + " WHERE STATUS = " + MessageRows.WAITING
+						+ "U (RECIPIENT, AFTER_ID, MAX_ROWS), LATERAL (" + SELECT + " FROM " + table
+						+ " WHERE STATUS = " + MessageRows.WAITING
 						+ " AND HUB_ID = ? AND PROCESS_ID BETWEEN RECIPIENT AND RECIPIENT AND ID > AFTER_ID "
 						+ "ORDER BY STATUS, HUB_ID, PROCESS_ID, ID LIMIT MAX_ROWS) M");
 		this.selectBody = "SELECT BODY FROM " + table + " WHERE ID = ? AND BODY IS NOT NULL";
@@ -91,8 +91,7 @@ final class MessageQueues {
 				List<QueueRead> some = reads.subList(from, Math.min(from + MAX_UNION_PARTS, reads.size()));
 				this.jdbc.query(
 						some.stream()
-							.map((read) -> "(" + SELECT + MessageStamps.expression(this.dialect.get())
-									+ ofProcess(MessageRows.WAITING, read.limit()) + ")")
+							.map((read) -> "(" + SELECT + ofProcess(MessageRows.WAITING, read.limit()) + ")")
 							.collect(Collectors.joining(" UNION ALL ")),
 						result,
 						some.stream()
@@ -165,10 +164,11 @@ final class MessageQueues {
 	}
 
 	private List<MessageInfo> list(MessageStatus status, String rest, Object... arguments) {
-		return this.jdbc.query("SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, SENT_AT, DUE_AT, ATTEMPTS, LAST_ERROR" + rest,
+		return this.jdbc.query(
+				"SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, SENT_AT, DUE_AT, ATTEMPTS, LAST_ERROR, STARTS" + rest,
 				(row, number) -> new MessageInfo(row.getLong(1), row.getString(2), row.getString(3), row.getString(4),
 						status, Instant.ofEpochMilli(row.getLong(5)), MessageRows.time(row, 6), row.getInt(7),
-						row.getString(8)),
+						row.getString(8), row.getInt(9)),
 				arguments);
 	}
 

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ import io.processhub.store.NewMessage;
 import io.processhub.store.RequestChange;
 import io.processhub.store.StateCommit;
 import io.processhub.store.StateSave;
+import io.processhub.store.StoredMessage;
 
 /**
  * Adds and removes the rows of durable messages within the current transaction.
@@ -62,6 +64,8 @@ final class MessageRows {
 	 */
 	static final int FORMAT = 1;
 
+	static final String IF_WAITING = " AND STATUS + 0 = " + WAITING;
+
 	static final String IF_DELAYED = " AND STATUS + 0 = " + DELAYED;
 
 	/**
@@ -70,7 +74,20 @@ final class MessageRows {
 	 */
 	static final String IF_RETAINED = " AND DUE_AT + 0 > 0 AND STATUS + 0 = " + HANDLED;
 
-	private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
+	/**
+	 * A further condition whose parameter is the expected stamp, or 0 for any.
+	 */
+	static final String IF_STAMP = " AND ? IN (0, STAMP)";
+
+	static final String RESET_RUNS = "STARTS = 0, PROBED_AT = NULL";
+
+	/**
+	 * Leaves only the key of a message. Without its stamp, the row no longer counts as
+	 * the message that a node has read.
+	 */
+	static final String ERASE = "BODY = NULL, LAST_ERROR = NULL, STAMP = NULL, " + RESET_RUNS;
+
+	private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, " + FORMAT + ", 0)";
 
 	/**
 	 * The number of small messages that share an {@code INSERT} in a large commit.
@@ -264,7 +281,7 @@ final class MessageRows {
 
 	private String insertStatement() {
 		return "INSERT INTO " + this.table + " (HUB_ID, PROCESS_ID, STATUS, DUE_AT, MESSAGE_KEY, NAME, BODY, "
-				+ "SENT_AT, REQUEST_ID, FORMAT, ATTEMPTS) VALUES " + VALUES;
+				+ "SENT_AT, REQUEST_ID, STAMP, FORMAT, ATTEMPTS) VALUES " + VALUES;
 	}
 
 	static int phase(NewMessage message) {
@@ -277,7 +294,17 @@ final class MessageRows {
 	private static Object[] values(String hub, NewMessage message) {
 		return new Object[] { hub, message.processId(), phase(message), time(message.dueAt()),
 				new SqlParameterValue(Types.VARCHAR, message.key()), message.name(), message.body(),
-				message.sentAt().toEpochMilli(), new SqlParameterValue(Types.VARCHAR, message.requestId()) };
+				message.sentAt().toEpochMilli(), new SqlParameterValue(Types.VARCHAR, message.requestId()),
+				newStamp() };
+	}
+
+	/**
+	 * Return the {@linkplain StoredMessage#stamp() stamp} for a new message. It must not
+	 * depend on the content, because a commit that is repeated on a promoted standby can
+	 * give its messages other ids.
+	 */
+	static long newStamp() {
+		return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
 	}
 
 	/**
@@ -297,13 +324,13 @@ final class MessageRows {
 		if (messages.isEmpty()) {
 			return;
 		}
-		String where = " WHERE ID = ?" + MessageStamps.condition(jdbc) + " AND (? = 0 OR MESSAGE_KEY = ?)";
+		String where = " WHERE ID = ?" + IF_STAMP + " AND (? = 0 OR MESSAGE_KEY = ?)";
 		Map<Boolean, List<HandledMessage>> kept = messages.stream()
 			.sorted(Comparator.comparingLong(HandledMessage::id))
 			.collect(Collectors.partitioningBy((message) -> message.keepKeyUntil() != null));
 		remove(jdbc, "DELETE FROM " + this.table + where, kept.getOrDefault(false, List.of()));
-		remove(jdbc, "UPDATE " + this.table + " SET STATUS = " + HANDLED
-				+ ", DUE_AT = ?, BODY = NULL, LAST_ERROR = NULL" + where, kept.getOrDefault(true, List.of()));
+		remove(jdbc, "UPDATE " + this.table + " SET STATUS = " + HANDLED + ", DUE_AT = ?, " + ERASE + where,
+				kept.getOrDefault(true, List.of()));
 	}
 
 	private void remove(JdbcTemplate jdbc, String statement, List<HandledMessage> messages) {
@@ -329,14 +356,14 @@ final class MessageRows {
 
 	/**
 	 * Record a failed attempt.
-	 * @param stamp the stamp of the message, or 0 for any
 	 * @return {@code false} if the message is not waiting, or already has that attempt
 	 */
-	boolean fail(JdbcTemplate jdbc, long id, long stamp, int attempts, String error, @Nullable Instant retryAt) {
+	boolean fail(JdbcTemplate jdbc, StoredMessage message, int attempts, String error, @Nullable Instant retryAt) {
 		return jdbc.update(
-				"UPDATE " + this.table + " SET STATUS = ?, DUE_AT = ?, ATTEMPTS = ?, LAST_ERROR = ? "
-						+ "WHERE ID = ? AND ATTEMPTS < ? AND STATUS + 0 = " + WAITING + MessageStamps.condition(jdbc),
-				(retryAt != null) ? DELAYED : FAILED, time(retryAt), attempts, error, id, attempts, stamp) > 0;
+				"UPDATE " + this.table + " SET STATUS = ?, DUE_AT = ?, ATTEMPTS = ?, LAST_ERROR = ?, " + RESET_RUNS
+						+ " WHERE ID = ? AND ATTEMPTS < ?" + IF_WAITING + IF_STAMP,
+				(retryAt != null) ? DELAYED : FAILED, time(retryAt), attempts, error, message.id(), attempts,
+				message.stamp()) > 0;
 	}
 
 	/**
@@ -379,8 +406,7 @@ final class MessageRows {
 	 */
 	private Map<Long, Long> lockUnhandled(JdbcTemplate jdbc, String hub, List<Long> ids) {
 		Map<Long, Long> found = new HashMap<>();
-		RowsById.query(jdbc,
-				"SELECT ID, " + MessageStamps.expression(jdbc) + " FROM " + RowsById.forLocking(jdbc, this.table), "ID",
+		RowsById.query(jdbc, "SELECT ID, STAMP FROM " + RowsById.forLocking(jdbc, this.table), "ID",
 				"AND STATUS + 0 <> " + HANDLED + " ORDER BY ID FOR UPDATE", hub, ids,
 				(row) -> found.put(row.getLong(1), row.getLong(2)));
 		return found;

@@ -30,7 +30,7 @@ final class PostgresqlBatchStatements {
 
 	private static final String REQUIRE = """
 			SELECT OWNER FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[])) U (OWNER, ID, STAMP)
-			WHERE (SELECT U.STAMP IN (0, %4$s) FROM %1$sMESSAGE M WHERE M.ID = ANY (ARRAY[U.ID])) IS NOT TRUE""";
+			WHERE (SELECT U.STAMP IN (0, M.STAMP) FROM %1$sMESSAGE M WHERE M.ID = ANY (ARRAY[U.ID])) IS NOT TRUE""";
 
 	private static final String IF_NONE_MISSING = " AND U.ID <> ALL (ARRAY(SELECT OWNER FROM MISSING))";
 
@@ -50,22 +50,22 @@ final class PostgresqlBatchStatements {
 			WHERE M.ID = ANY (ARRAY[U.ID]) AND %4$s %5$s RETURNING M.ID""";
 
 	private static final String KEEP = """
-			UPDATE %1$sMESSAGE M SET STATUS = %3$d, DUE_AT = U.KEPT_UNTIL, BODY = NULL, LAST_ERROR = NULL
+			UPDATE %1$sMESSAGE M SET STATUS = %3$d, DUE_AT = U.KEPT_UNTIL, %6$s
 			FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[]), UNNEST(?::TEXT[]), UNNEST(?::INT8[]))
 			U (OWNER, ID, STAMP, KEY, KEPT_UNTIL)
 			WHERE M.ID = ANY (ARRAY[U.ID]) AND %4$s %5$s RETURNING M.ID""";
 
-	private static final String IF_SAME_MESSAGE = "AND U.STAMP IN (0, " + MessageStamps.POSTGRESQL
-			+ ") AND (U.KEY IS NULL OR U.KEY = M.MESSAGE_KEY)";
+	private static final String IF_SAME_MESSAGE = "AND U.STAMP IN (0, M.STAMP) AND (U.KEY IS NULL OR U.KEY = M.MESSAGE_KEY)";
 
 	private static final String IF_UNHANDLED = " AND HUB_ID || '' = ? AND STATUS + 0 <> " + MessageRows.HANDLED;
 
 	private static final String ADD = """
 			INSERT INTO %1$sMESSAGE (HUB_ID, FORMAT, ATTEMPTS, PROCESS_ID, STATUS, DUE_AT, MESSAGE_KEY, NAME, BODY, SENT_AT,
-				REQUEST_ID)
-			SELECT ?, ?, 0, RECIPIENT, STATUS, DUE_AT, KEY, NAME, BODY, SENT_AT, REQUEST_ID
-			FROM UNNEST(?::TEXT[], ?::TEXT[], ?::INT8[], ?::INT8[], ?::TEXT[], ?::TEXT[], ?::BYTEA[], ?::INT8[], ?::TEXT[])
-				WITH ORDINALITY U (OWNER, RECIPIENT, STATUS, DUE_AT, KEY, NAME, BODY, SENT_AT, REQUEST_ID, N)
+				REQUEST_ID, STAMP)
+			SELECT ?, ?, 0, RECIPIENT, STATUS, DUE_AT, KEY, NAME, BODY, SENT_AT, REQUEST_ID, STAMP
+			FROM UNNEST(?::TEXT[], ?::TEXT[], ?::INT8[], ?::INT8[], ?::TEXT[], ?::TEXT[], ?::BYTEA[], ?::INT8[], ?::TEXT[],
+				?::INT8[])
+				WITH ORDINALITY U (OWNER, RECIPIENT, STATUS, DUE_AT, KEY, NAME, BODY, SENT_AT, REQUEST_ID, STAMP, N)
 			WHERE %4$s ORDER BY N
 			ON CONFLICT (MESSAGE_KEY, HUB_ID) WHERE MESSAGE_KEY IS NOT NULL DO NOTHING""";
 
@@ -118,7 +118,7 @@ final class PostgresqlBatchStatements {
 
 	private String toSql(Part part, Set<Part> parts) {
 		return switch (part) {
-			case REQUIRE -> format(REQUIRE, MessageStamps.POSTGRESQL, "");
+			case REQUIRE -> format(REQUIRE, "", "");
 			case SAVE -> format(SAVE, parts.contains(Part.REQUIRE) ? IF_NONE_MISSING : "", "");
 			case DELETE, KEEP ->
 				format((part == Part.DELETE) ? DELETE : KEEP, parts.contains(Part.SAVE) ? IF_SAVED : "TRUE",
@@ -141,7 +141,7 @@ final class PostgresqlBatchStatements {
 
 	private String format(String template, String condition, String rowCondition) {
 		return String.format(Locale.ROOT, template, this.prefix, JdbcProcessStore.RUNNING, MessageRows.HANDLED,
-				condition, rowCondition);
+				condition, rowCondition, MessageRows.ERASE);
 	}
 
 	/**

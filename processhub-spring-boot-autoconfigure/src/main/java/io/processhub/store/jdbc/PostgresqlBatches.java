@@ -329,7 +329,8 @@ final class PostgresqlBatches {
 			.texts(messages, NewMessage::name)
 			.binaries(messages, NewMessage::body)
 			.numbers(messages, (message) -> millis(message.sentAt()))
-			.texts(messages, NewMessage::requestId);
+			.texts(messages, NewMessage::requestId)
+			.numbers(messages, (message) -> MessageRows.newStamp());
 	}
 
 	private static @Nullable Long millis(@Nullable Instant time) {

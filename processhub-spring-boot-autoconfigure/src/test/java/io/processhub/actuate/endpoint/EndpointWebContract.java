@@ -446,7 +446,8 @@ abstract class EndpointWebContract {
 	void confirmedDeadLettersAreDropped(@Autowired ProcessStore store) {
 		this.hub.send("lost", "1", SendOptions.durable()).join();
 		long id = store.messages().listOf("orders", MessageStatus.WAITING, "lost", 0, 1).get(0).id();
-		store.messages().fail("orders", id, 1, "Broken: No order 17", null);
+		store.messages()
+			.fail("orders", store.messages().find("orders", id).orElseThrow(), 1, "Broken: No order 17", null);
 		assertThat(get("/processhub/orders/messages?status=dead", 200)).contains("lost")
 			.isEqualTo(get("/processhub/orders/messages?status=FAILED", 200));
 		Map<String, Object> group = JsonPath.read(get("/processhub/orders/dead-letters", 200), "$.groups[0]");

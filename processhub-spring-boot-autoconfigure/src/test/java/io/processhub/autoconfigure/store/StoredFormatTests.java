@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -129,6 +130,7 @@ class StoredFormatTests {
 			hub.start(ProcessSpec.of("dave", "saver")).join().orThrow();
 			await.untilAsserted(
 					() -> assertThat(hub.client(Saver.class, "dave").entries()).isEqualTo(amounts("welcome=2")));
+			assertThat(SaverProcess.keys).containsEntry("rent", "#2").containsEntry("welcome", "#6");
 		});
 	}
 
@@ -290,6 +292,8 @@ class StoredFormatTests {
 	@HubProcess(value = "saver", onDemand = "saver-*", idle = "1h", durable = Durability.STORE)
 	static class SaverProcess implements Saver {
 
+		static final Map<String, String> keys = new ConcurrentHashMap<>();
+
 		@ProcessState
 		private BigDecimal euros = BigDecimal.ZERO;
 
@@ -304,6 +308,7 @@ class StoredFormatTests {
 
 		@OnMessage
 		void on(Booking booking) {
+			this.context.messageKey().ifPresent((key) -> keys.put(booking.reason(), key));
 			book(booking.reason(), booking.euros());
 		}
 

@@ -274,7 +274,7 @@ class DeadLetterServiceTests {
 	}
 
 	private void fail(long id, String error) {
-		this.store.fail(HUB, id, 1, error, null);
+		this.store.fail(HUB, this.store.find(HUB, id).orElseThrow(), 1, error, null);
 	}
 
 	private DeadLetterService createNode(Supplier<CompletableFuture<?>> connection) {

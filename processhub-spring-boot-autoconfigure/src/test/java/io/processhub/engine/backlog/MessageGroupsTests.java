@@ -174,7 +174,7 @@ class MessageGroupsTests {
 		List<MessageInfo> queue = this.waiting.computeIfAbsent(processId, (id) -> new ArrayList<>());
 		for (int i = 0; i < count; i++) {
 			queue.add(new MessageInfo(++this.lastId, processId, "Work", null, MessageStatus.WAITING,
-					this.time.clock().instant(), null, 0, null));
+					this.time.clock().instant(), null, 0, null, 0));
 		}
 	}
 

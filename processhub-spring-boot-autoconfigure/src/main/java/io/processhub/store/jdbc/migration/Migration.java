@@ -60,9 +60,9 @@ enum Migration {
 	REQUESTS(5, RequestConversion::new),
 
 	/**
-	 * Adds the columns by which messages are counted and filtered.
+	 * Adds the stamp and the recorded starts of a message.
 	 */
-	MESSAGES(6);
+	MESSAGES(6, MessageConversion::new);
 
 	static final String LOCATION = "io/processhub/store/jdbc/migration/";
 
