@@ -62,6 +62,9 @@ class BookingTests {
 	@Test
 	void tourAddsUpTheResultsOfItsChildren() {
 		assertThat(bookTour(1, 2, 3).join()).isEqualTo(120);
+		assertThat(this.hub.call("tour-1", new TourProcess.GetProgress(), TourProcess.Progress.class)
+			.join()
+			.openBookings()).isZero();
 	}
 
 	@Test
@@ -79,7 +82,7 @@ class BookingTests {
 
 	@Test
 	void tourFailsWithItsChild() {
-		assertThatThrownBy(bookTour(1, 11, 3)::join).hasMessageContaining("Sold out");
+		assertThatThrownBy(bookTour(1, 11, 3)::join).hasMessageContainingAll("booking-", "Sold out");
 	}
 
 	@Test

@@ -5,6 +5,7 @@
 
 package io.processhub.examples.results;
 
+import java.time.Instant;
 import java.util.UUID;
 
 import org.springframework.util.Assert;
@@ -52,7 +53,19 @@ class TourProcess {
 
 	@OnFailure
 	void failed(Reserve reserve, RequestFailure failure, ProcessContext context) {
-		context.completeExceptionally(new IllegalStateException(failure.message()));
+		String booking = context.currentRequest().orElseThrow().recipient();
+		context.completeExceptionally(new IllegalStateException(booking + ": " + failure.message()));
+	}
+
+	@OnMessage(readOnly = true)
+	Progress progress(GetProgress query, ProcessContext context) {
+		return new Progress(context.openRequests(), context.now());
+	}
+
+	record GetProgress() {
+	}
+
+	record Progress(int openBookings, Instant asOf) {
 	}
 
 }

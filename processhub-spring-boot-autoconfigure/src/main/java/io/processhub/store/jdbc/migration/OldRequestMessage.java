@@ -62,7 +62,19 @@ record OldRequestMessage(long id, String hub, String queue, @Nullable String key
 	}
 
 	private String header(String name) {
-		return this.json.path("workflow").path(name).stringValue("");
+		return this.json.findParents("expected")
+			.stream()
+			.filter((header) -> header.path("expected").isContainer())
+			.flatMap((header) -> strings(header.path(name)))
+			.reduce("", (className, value) -> value);
+	}
+
+	/**
+	 * Return the strings in a node at any depth. The mapper of an application may have
+	 * wrapped each value together with the name of its class.
+	 */
+	private static Stream<String> strings(JsonNode node) {
+		return node.isString() ? Stream.of(node.stringValue()) : node.valueStream().flatMap(OldRequestMessage::strings);
 	}
 
 	/**
@@ -129,10 +141,7 @@ record OldRequestMessage(long id, String hub, String queue, @Nullable String key
 	}
 
 	private Optional<String> option(String prefix) {
-		return this.json.path("parameters")
-			.valueStream()
-			.map((parameter) -> parameter.stringValue(""))
-			.filter((parameter) -> parameter.startsWith(prefix))
+		return strings(this.json.findPath("parameters")).filter((parameter) -> parameter.startsWith(prefix))
 			.map((parameter) -> parameter.substring(prefix.length()))
 			.findFirst();
 	}
