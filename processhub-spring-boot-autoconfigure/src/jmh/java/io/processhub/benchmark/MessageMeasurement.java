@@ -89,8 +89,8 @@ record MessageMeasurement(boolean h2) implements Measurement {
 	private static void copy(JdbcTemplate jdbc, int count, long dueAt) {
 		jdbc.update(
 				"""
-						INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, STATUS, DUE_AT, NAME, FORMAT, BODY, ATTEMPTS, SENT_AT)
-						SELECT HUB_ID, ? || (N % ?), STATUS, ?, NAME, FORMAT, BODY, 0, SENT_AT
+						INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, PHASE, DUE_AT, NAME, FORMAT, BODY, FAILED_ATTEMPTS, SENT_AT)
+						SELECT HUB_ID, ? || (N % ?), PHASE, ?, NAME, FORMAT, BODY, 0, SENT_AT
 						FROM (SELECT * FROM PROCESSHUB_MESSAGE LIMIT 1) FIRST, GENERATE_SERIES(1, ?) N""",
 				Addressee.TYPE, PROCESSES, dueAt, count);
 	}

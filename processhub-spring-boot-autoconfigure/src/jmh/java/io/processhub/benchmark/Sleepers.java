@@ -31,8 +31,8 @@ import io.processhub.directory.Slots;
  */
 final class Sleepers {
 
-	private static final String COLUMNS = "PROCESS_ID, HUB_ID, SLOT, STATUS, INCARNATION, EPOCH, REVISION, NODE_NAME, "
-			+ "FORMAT, SPEC, STATE_VERSION, STATE, BOOK, WAKE_AT, CHANGED_AT";
+	private static final String COLUMNS = "PROCESS_ID, HUB_ID, SLOT, PHASE, INCARNATION, EPOCH, REVISION, NODE_NAME, "
+			+ "FORMAT, SPEC, STATE_VERSION, STATE, BOOK, WAKE_AT, UPDATED_AT";
 
 	private static final int BATCH = 100_000;
 
@@ -81,7 +81,7 @@ final class Sleepers {
 		try (Connection connection = DriverManager.getConnection(this.url);
 				Statement statement = connection.createStatement();
 				ResultSet result = statement.executeQuery(
-						"SELECT " + expression + ", COUNT(*) FROM PROCESSHUB_PROCESS WHERE STATUS = 1 GROUP BY 1")) {
+						"SELECT " + expression + ", COUNT(*) FROM PROCESSHUB_PROCESS WHERE PHASE = 1 GROUP BY 1")) {
 			while (result.next()) {
 				counts.put(result.getString(1), result.getInt(2));
 			}
@@ -135,8 +135,8 @@ final class Sleepers {
 	private static String like(Connection connection, boolean reminded) throws SQLException {
 		try (Statement statement = connection.createStatement();
 				ResultSet row = statement.executeQuery(
-						"SELECT HUB_ID, FORMAT, ENCODE(SPEC, 'hex'), STATE_VERSION, ENCODE(STATE, 'hex'), CHANGED_AT, "
-								+ "ENCODE(BOOK, 'hex') " + "FROM PROCESSHUB_PROCESS WHERE STATUS = 1 LIMIT 1")) {
+						"SELECT HUB_ID, FORMAT, ENCODE(SPEC, 'hex'), STATE_VERSION, ENCODE(STATE, 'hex'), UPDATED_AT, "
+								+ "ENCODE(BOOK, 'hex') " + "FROM PROCESSHUB_PROCESS WHERE PHASE = 1 LIMIT 1")) {
 			row.next();
 			return String.join("\t", row.getString(1), "%d", "1", "%d", "0", "0", "node", row.getString(2),
 					"\\\\x" + row.getString(3), row.getString(4), "\\\\x" + row.getString(5),

@@ -358,8 +358,8 @@ class MessageTransactionTests {
 			send("stop").join();
 			List<String> errors = await().atMost(Duration.ofSeconds(60))
 				.until(() -> this.jdbc.queryForList(
-						"SELECT LAST_ERROR FROM PROCESSHUB_MESSAGE WHERE ATTEMPTS > 0 AND PROCESS_ID = ?", String.class,
-						this.target), (found) -> !found.isEmpty());
+						"SELECT LAST_ERROR FROM PROCESSHUB_MESSAGE WHERE FAILED_ATTEMPTS > 0 AND PROCESS_ID = ?",
+						String.class, this.target), (found) -> !found.isEmpty());
 			this.nodes.forEach((node) -> node.getBean(Script.class).forget("stop"));
 			assertThat(errors.get(0)).contains("ProcessContext.stop");
 		}

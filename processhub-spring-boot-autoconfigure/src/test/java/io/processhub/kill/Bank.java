@@ -91,7 +91,7 @@ final class Bank implements AutoCloseable {
 	 * Return how many messages are due and not handled yet.
 	 */
 	long waiting() {
-		return number("SELECT COUNT(*) FROM %s_MESSAGE WHERE STATUS = 0");
+		return number("SELECT COUNT(*) FROM %s_MESSAGE WHERE PHASE = 0");
 	}
 
 	/**
@@ -100,7 +100,7 @@ final class Bank implements AutoCloseable {
 	 */
 	boolean isSettled() {
 		return this.openOrders.availablePermits() == MAX_OPEN_ORDERS
-				&& number("SELECT COUNT(*) FROM %s_MESSAGE WHERE STATUS IN (0, 1, 2)") == 0;
+				&& number("SELECT COUNT(*) FROM %s_MESSAGE WHERE PHASE IN (0, 1, 2)") == 0;
 	}
 
 	/**
@@ -147,8 +147,8 @@ final class Bank implements AutoCloseable {
 	String backlog() {
 		return this.name + " has "
 				+ this.jdbc.queryForList(
-						sql("SELECT PROCESS_ID, STATUS, COUNT(*) AS MESSAGES, MAX(LAST_ERROR) AS ERROR FROM %s_MESSAGE "
-								+ "WHERE STATUS IN (0, 1, 2) GROUP BY PROCESS_ID, STATUS"));
+						sql("SELECT PROCESS_ID, PHASE, COUNT(*) AS MESSAGES, MAX(LAST_ERROR) AS ERROR FROM %s_MESSAGE "
+								+ "WHERE PHASE IN (0, 1, 2) GROUP BY PROCESS_ID, PHASE"));
 	}
 
 	private long number(String query) {

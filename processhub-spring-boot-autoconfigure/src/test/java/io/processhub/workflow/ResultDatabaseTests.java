@@ -168,7 +168,7 @@ class ResultDatabaseTests {
 		void noMessageOrRequestIsLeft() {
 			await().atMost(DatabaseCluster.TIMEOUT)
 				.until(() -> column(
-						"SELECT PROCESS_ID FROM PROCESSHUB_MESSAGE WHERE STATUS < 3 UNION ALL SELECT RECIPIENT FROM PROCESSHUB_REQUEST"),
+						"SELECT PROCESS_ID FROM PROCESSHUB_MESSAGE WHERE PHASE < 3 UNION ALL SELECT RECIPIENT FROM PROCESSHUB_REQUEST"),
 						List::isEmpty);
 		}
 

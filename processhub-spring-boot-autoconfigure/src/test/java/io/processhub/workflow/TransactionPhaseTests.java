@@ -301,7 +301,7 @@ class TransactionPhaseTests {
 			await().atMost(DatabaseCluster.TIMEOUT)
 				.until(() -> this.cluster.database()
 					.jdbc()
-					.queryForList("SELECT ID FROM PROCESSHUB_MESSAGE WHERE STATUS < 3")
+					.queryForList("SELECT ID FROM PROCESSHUB_MESSAGE WHERE PHASE < 3")
 					.isEmpty());
 		}
 

@@ -581,7 +581,7 @@ class WorkflowDatabaseTests {
 			JdbcTemplate jdbc = this.cluster.database().jdbc();
 			assertThat(jdbc.queryForList("SELECT ID FROM PROCESSHUB_MESSAGE WHERE PROCESS_ID = ?", id)).isEmpty();
 			assertThat(jdbc.queryForList(
-					"SELECT STATUS FROM PROCESSHUB_PROCESS WHERE PROCESS_ID = ? AND STATE IS NULL AND BOOK IS NULL AND OCTET_LENGTH(SPEC) = 0",
+					"SELECT PHASE FROM PROCESSHUB_PROCESS WHERE PROCESS_ID = ? AND STATE IS NULL AND BOOK IS NULL AND OCTET_LENGTH(SPEC) = 0",
 					Integer.class, id))
 				.containsExactly(2);
 			assertThat(ledger(id)).isEmpty();
@@ -638,7 +638,7 @@ class WorkflowDatabaseTests {
 		private List<String> messageNames() {
 			return this.cluster.database()
 				.jdbc()
-				.queryForList("SELECT NAME FROM PROCESSHUB_MESSAGE WHERE STATUS < 3", String.class);
+				.queryForList("SELECT NAME FROM PROCESSHUB_MESSAGE WHERE PHASE < 3", String.class);
 		}
 
 		private void awaitMessages() {

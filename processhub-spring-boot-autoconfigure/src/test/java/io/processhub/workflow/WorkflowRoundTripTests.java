@@ -108,7 +108,7 @@ class WorkflowRoundTripTests {
 		this.steps.on("a",
 				(run) -> this.cluster.database()
 					.jdbc()
-					.update("UPDATE PROCESSHUB_MESSAGE SET STATUS = 0, DUE_AT = NULL WHERE STATUS = 1"));
+					.update("UPDATE PROCESSHUB_MESSAGE SET PHASE = 0, DUE_AT = NULL WHERE PHASE = 1"));
 		run("stored-order");
 		assertThat(log("stored-order")).containsExactly("begin", "older", "reply a");
 	}

@@ -25,7 +25,7 @@ final class DueMessages {
 
 	private static final String IS_IDLE = """
 			SELECT (SELECT ID FROM %1$s WHERE DUE_AT <= ? AND HUB_ID || '' = ? ORDER BY DUE_AT, ID LIMIT 1) IS NULL
-			AND (SELECT ID FROM %1$s WHERE STATUS = %2$s AND HUB_ID = ? ORDER BY PROCESS_ID, ID LIMIT 1) IS NULL
+			AND (SELECT ID FROM %1$s WHERE PHASE = %2$s AND HUB_ID = ? ORDER BY PROCESS_ID, ID LIMIT 1) IS NULL
 			AND (SELECT 1 FROM %3$s WHERE DUE_AT <= ? AND HUB_ID || '' = ? ORDER BY DUE_AT LIMIT 1) IS NULL""";
 
 	private final PostgresqlStatement idleCheck;
@@ -67,7 +67,7 @@ final class DueMessages {
 			List<Due> page = read(hub, last, now, limit);
 			more = page.size() == limit;
 			last = more ? page.get(limit - 1) : last;
-			changed.addAll(change("UPDATE " + this.table + " SET STATUS = " + MessageRows.WAITING + ", DUE_AT = NULL",
+			changed.addAll(change("UPDATE " + this.table + " SET PHASE = " + MessageRows.WAITING + ", DUE_AT = NULL",
 					hub, MessageRows.DELAYED, page));
 			changed.addAll(change("DELETE FROM " + this.table, hub, MessageRows.HANDLED, page));
 		}
@@ -81,7 +81,7 @@ final class DueMessages {
 	private List<Due> read(String hub, Due after, Instant now, int limit) {
 		// The lower bound also keeps H2 from scanning the rows whose DUE_AT is NULL
 		return this.access.read(() -> this.jdbc.query(
-				"SELECT ID, STATUS, DUE_AT, PROCESS_ID FROM " + this.table
+				"SELECT ID, PHASE, DUE_AT, PROCESS_ID FROM " + this.table
 						+ " WHERE DUE_AT BETWEEN ? AND ? AND (DUE_AT + 0 > ? OR ID + 0 > ?) AND HUB_ID = ? "
 						+ "ORDER BY DUE_AT, ID LIMIT " + limit,
 				(row, number) -> new Due(row.getLong(1), row.getInt(2), row.getLong(3), row.getString(4)), after.at(),
@@ -100,7 +100,7 @@ final class DueMessages {
 				Set<Long> ids = RowsById.lockFree(this.jdbc, this.table, "ID", Long.class, hub,
 						rows.stream().map(Due::id).toList());
 				List<Due> free = rows.stream().filter((row) -> ids.contains(row.id())).toList();
-				JdbcProcessStore.update(this.jdbc, statement + " WHERE ID = ? AND DUE_AT = ? AND STATUS + 0 = " + phase,
+				JdbcProcessStore.update(this.jdbc, statement + " WHERE ID = ? AND DUE_AT = ? AND PHASE + 0 = " + phase,
 						free.stream().map((row) -> new Object[] { row.id(), row.at() }).toList());
 				return free;
 			});

@@ -54,8 +54,8 @@ final class FailedMessages {
 		lock(hub, phase, ids, "PROCESS_ID", (row) -> recipients.put(row.getLong(1), row.getString(2)));
 		if (!recipients.isEmpty()) {
 			this.jdbc.update(
-					"UPDATE " + RowsById.forLocking(this.jdbc, this.table) + " SET STATUS = " + MessageRows.WAITING
-							+ ", DUE_AT = NULL, ATTEMPTS = 0 WHERE ID IN ("
+					"UPDATE " + RowsById.forLocking(this.jdbc, this.table) + " SET PHASE = " + MessageRows.WAITING
+							+ ", DUE_AT = NULL, FAILED_ATTEMPTS = 0 WHERE ID IN ("
 							+ String.join(", ", Collections.nCopies(recipients.size(), "?")) + ")",
 					recipients.keySet().toArray());
 		}
@@ -82,7 +82,7 @@ final class FailedMessages {
 
 	private void complete(String hub, List<Long> ids, Function<StoredMessage, Optional<NewMessage>> outcomes) {
 		List<CompletedMessage> completed = new ArrayList<>();
-		RowsById.query(this.jdbc, "SELECT ID, MESSAGE_KEY, ATTEMPTS, BODY, STAMP FROM " + this.table, "ID",
+		RowsById.query(this.jdbc, "SELECT ID, MESSAGE_KEY, FAILED_ATTEMPTS, BODY, STAMP FROM " + this.table, "ID",
 				"ORDER BY ID", hub, ids, (row) -> {
 					StoredMessage letter = new StoredMessage(row.getLong(1), row.getString(2), row.getInt(3),
 							row.getBytes(4), row.getLong(5));
@@ -94,7 +94,7 @@ final class FailedMessages {
 
 	private void lock(String hub, int phase, List<Long> ids, String column, RowCallbackHandler handler) {
 		RowsById.query(this.jdbc, "SELECT ID, " + column + " FROM " + RowsById.forLocking(this.jdbc, this.table), "ID",
-				"AND STATUS + 0 = " + phase + " ORDER BY ID FOR UPDATE", hub, ids.stream().sorted().toList(), handler);
+				"AND PHASE + 0 = " + phase + " ORDER BY ID FOR UPDATE", hub, ids.stream().sorted().toList(), handler);
 	}
 
 }

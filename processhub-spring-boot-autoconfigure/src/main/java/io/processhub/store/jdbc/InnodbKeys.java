@@ -46,7 +46,7 @@ final class InnodbKeys implements TransactionSynchronization {
 
 	private static final Log logger = EscapingLog.of(InnodbKeys.class);
 
-	private static final String IF_CANCELLED = " WHERE ID = ? AND DUE_AT + 0 = 0 AND STATUS + 0 = "
+	private static final String IF_CANCELLED = " WHERE ID = ? AND DUE_AT + 0 = 0 AND PHASE + 0 = "
 			+ MessageRows.HANDLED;
 
 	/**
@@ -97,11 +97,11 @@ final class InnodbKeys implements TransactionSynchronization {
 		if (this.inserted.contains(key)) {
 			return deleteByKey.getAsBoolean();
 		}
-		String phases = " AND STATUS + 0 IN (" + MessageRows.DELAYED + ", " + MessageRows.HANDLED + ")";
+		String phases = " AND PHASE + 0 IN (" + MessageRows.DELAYED + ", " + MessageRows.HANDLED + ")";
 		Set<Long> tried = new HashSet<>();
 		// Look again after a miss, because another transaction may have replaced the row
 		for (Long id = findCommitted(key, phases); id != null && tried.add(id); id = findCommitted(key, phases)) {
-			if (this.jdbc.update("UPDATE " + this.table + " SET STATUS = " + MessageRows.HANDLED + ", DUE_AT = 0, "
+			if (this.jdbc.update("UPDATE " + this.table + " SET PHASE = " + MessageRows.HANDLED + ", DUE_AT = 0, "
 					+ MessageRows.ERASE + " WHERE ID = ?" + MessageRows.IF_DELAYED, id) > 0) {
 				this.cancelled.put(key, id);
 				return true;
@@ -142,9 +142,9 @@ final class InnodbKeys implements TransactionSynchronization {
 	 */
 	private boolean reuse(long id, NewMessage message) {
 		return message.dueAt() != null && this.jdbc.update(
-				"UPDATE " + this.table + " SET STATUS = " + MessageRows.DELAYED
+				"UPDATE " + this.table + " SET PHASE = " + MessageRows.DELAYED
 						+ ", PROCESS_ID = ?, DUE_AT = ?, NAME = ?, BODY = ?, SENT_AT = ?, STAMP = ?, FORMAT = "
-						+ MessageRows.FORMAT + IF_CANCELLED + " AND ATTEMPTS = 0",
+						+ MessageRows.FORMAT + IF_CANCELLED + " AND FAILED_ATTEMPTS = 0",
 				message.processId(), MessageRows.time(message.dueAt()), message.name(), message.body(),
 				message.sentAt().toEpochMilli(), MessageRows.newStamp(), id) > 0;
 	}

@@ -58,11 +58,11 @@ import io.processhub.store.UncertainCommitException;
 final class JdbcMessageStore implements MessageStore {
 
 	/**
-	 * The start of the condition on {@code STATUS} in a statement that selects a row by
+	 * The start of the condition on {@code PHASE} in a statement that selects a row by
 	 * its primary key. Adding 0 prevents a database with stale statistics from using an
-	 * index on {@code STATUS} instead of the primary key.
+	 * index on {@code PHASE} instead of the primary key.
 	 */
-	private static final String AND_STATUS = " AND STATUS + 0 ";
+	private static final String AND_PHASE = " AND PHASE + 0 ";
 
 	private static final int MAX_LARGE_PER_READ = 4;
 
@@ -267,8 +267,9 @@ final class JdbcMessageStore implements MessageStore {
 	public Optional<String> repeat(String hub, long id) {
 		Optional<String> recipient = change(hub, id, () -> {
 			int changed = this.jdbc.update(
-					"UPDATE " + this.table + " SET STATUS = ?, DUE_AT = NULL, ATTEMPTS = 0 WHERE ID = ? AND HUB_ID = ?"
-							+ AND_STATUS + "IN (?, ?)",
+					"UPDATE " + this.table
+							+ " SET PHASE = ?, DUE_AT = NULL, FAILED_ATTEMPTS = 0 WHERE ID = ? AND HUB_ID = ?"
+							+ AND_PHASE + "IN (?, ?)",
 					MessageRows.WAITING, id, hub, MessageRows.DELAYED, MessageRows.FAILED);
 			return Optional.ofNullable((changed > 0) ? this.jdbc
 				.queryForObject("SELECT PROCESS_ID FROM " + this.table + " WHERE ID = ?", String.class, id) : null);
@@ -300,7 +301,7 @@ final class JdbcMessageStore implements MessageStore {
 	public boolean drop(String hub, long id) {
 		return change(hub, id,
 				() -> this.jdbc.update(
-						"DELETE FROM " + this.table + " WHERE ID = ? AND HUB_ID = ?" + AND_STATUS + "<> ?", id, hub,
+						"DELETE FROM " + this.table + " WHERE ID = ? AND HUB_ID = ?" + AND_PHASE + "<> ?", id, hub,
 						MessageRows.HANDLED)) > 0;
 	}
 
@@ -323,7 +324,7 @@ final class JdbcMessageStore implements MessageStore {
 	public void replaceWithDeadLetter(String hub, StoredMessage replaced, NewMessage message, int attempts,
 			String error) {
 		change(hub, replaced.id(), () -> this.jdbc.update("UPDATE " + this.table
-				+ " SET STATUS = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, ATTEMPTS = ?, LAST_ERROR = ?, MESSAGE_KEY = ?, "
+				+ " SET PHASE = ?, PROCESS_ID = ?, NAME = ?, BODY = ?, FAILED_ATTEMPTS = ?, LAST_ERROR = ?, MESSAGE_KEY = ?, "
 				+ "STAMP = ?, " + MessageRows.RESET_RUNS + " WHERE ID = ?" + MessageRows.IF_WAITING
 				+ MessageRows.IF_STAMP, MessageRows.FAILED, message.processId(), message.name(), message.body(),
 				attempts, error, new SqlParameterValue(Types.VARCHAR, message.key()), MessageRows.newStamp(),
@@ -339,7 +340,7 @@ final class JdbcMessageStore implements MessageStore {
 	@Override
 	public Optional<StoredMessage> find(String hub, long id) {
 		return this.access.read(() -> this.jdbc.query(
-				"SELECT MESSAGE_KEY, ATTEMPTS, BODY, STAMP FROM " + this.table
+				"SELECT MESSAGE_KEY, FAILED_ATTEMPTS, BODY, STAMP FROM " + this.table
 						+ " WHERE ID = ? AND HUB_ID = ? AND BODY IS NOT NULL",
 				(row, number) -> new StoredMessage(id, row.getString(1), row.getInt(2), row.getBytes(3),
 						row.getLong(4)),
@@ -479,7 +480,7 @@ final class JdbcMessageStore implements MessageStore {
 		remove(hub, this.transaction.read(() -> {
 			List<HandledMessage> handled = new ArrayList<>();
 			RowsById.query(this.jdbc, "SELECT ID FROM " + this.table,
-					"AND DUE_AT IS NOT NULL AND STATUS = " + MessageRows.HANDLED, hub, processIds,
+					"AND DUE_AT IS NOT NULL AND PHASE = " + MessageRows.HANDLED, hub, processIds,
 					(row) -> handled.add(new HandledMessage(row.getLong(1), null)));
 			return handled;
 		}));

@@ -172,8 +172,8 @@ public final class JdbcProcessStore implements ProcessStore {
 		this.transaction.executeWithoutResult((status) -> {
 			this.transaction.locks().checkProcesses(hub, sorted.stream().map(StoredProcess::id));
 			update(this.jdbc,
-					"UPDATE " + this.table + " SET SPEC = ? WHERE PROCESS_ID = ? AND HUB_ID = ? AND STATUS <> "
-							+ REMOVED + " AND INCARNATION = ? AND EPOCH <= ?",
+					"UPDATE " + this.table + " SET SPEC = ? WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE <> " + REMOVED
+							+ " AND INCARNATION = ? AND EPOCH <= ?",
 					sorted.stream()
 						.map((each) -> new Object[] { each.spec(), each.id(), hub, each.incarnation(), each.epoch() })
 						.toList());
@@ -393,7 +393,7 @@ public final class JdbcProcessStore implements ProcessStore {
 	@Override
 	public List<StoredProcess> processes(String hub, int fromSlot, int toSlot) {
 		return this.transaction.read(() -> this.jdbc.query(
-				SELECT + this.table + " WHERE HUB_ID = ? AND STATUS = " + RUNNING + " AND SLOT BETWEEN ? AND ?",
+				SELECT + this.table + " WHERE HUB_ID = ? AND PHASE = " + RUNNING + " AND SLOT BETWEEN ? AND ?",
 				JdbcProcessStore::process, hub, fromSlot, toSlot));
 	}
 
@@ -419,7 +419,7 @@ public final class JdbcProcessStore implements ProcessStore {
 		for (int i = 0; i < slots.size(); i++) {
 			for (int phase : PHASES) {
 				parts.add("SELECT " + i + ", MAX(EPOCH) FROM " + this.table
-						+ " WHERE SLOT = ? AND HUB_ID = ? AND STATUS = " + phase);
+						+ " WHERE SLOT = ? AND HUB_ID = ? AND PHASE = " + phase);
 				arguments.add(slots.get(i));
 				arguments.add(hub);
 			}
@@ -437,10 +437,10 @@ public final class JdbcProcessStore implements ProcessStore {
 		// With some collations, PostgreSQL cannot derive the start of the index range
 		// from the LIKE pattern, so the prefix is also given as a lower bound
 		return this.transaction.read(() -> this.jdbc.query(
-				"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, STATUS, WAKE_AT, CASE WHEN STATUS = " + RUNNING
-						+ " OR WAKE_AT IS NOT NULL THEN BOOK END, CHANGED_AT FROM " + this.table
+				"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, PHASE, WAKE_AT, CASE WHEN PHASE = " + RUNNING
+						+ " OR WAKE_AT IS NOT NULL THEN BOOK END, UPDATED_AT FROM " + this.table
 						+ " WHERE PROCESS_ID > ? AND PROCESS_ID >= ? "
-						+ "AND PROCESS_ID LIKE ? ESCAPE '!' AND HUB_ID = ? AND STATUS < " + REMOVED
+						+ "AND PROCESS_ID LIKE ? ESCAPE '!' AND HUB_ID = ? AND PHASE < " + REMOVED
 						+ " ORDER BY PROCESS_ID LIMIT " + limit,
 				(row, number) -> new ListedProcess(process(row, number), row.getInt(6) == PASSIVATED,
 						MessageRows.time(row, 7), row.getBytes(8), Instant.ofEpochMilli(row.getLong(9))),

@@ -80,7 +80,7 @@ final class JdbcRequestStore implements RequestStore {
 			RowsById.query(this.jdbc,
 					"SELECT ID, REQUEST_ID, (SELECT COALESCE(R.CANCELLATION, R.STATUS)" + request + " FROM "
 							+ this.messageTable + " M",
-					"ID", "AND STATUS + 0 = " + MessageRows.WAITING, hub, requestIds.keySet(), (row) -> {
+					"ID", "AND PHASE + 0 = " + MessageRows.WAITING, hub, requestIds.keySet(), (row) -> {
 						long id = row.getLong(1);
 						String requestId = Objects.requireNonNull(requestIds.get(id));
 						String status = row.getString(3);
@@ -167,7 +167,8 @@ final class JdbcRequestStore implements RequestStore {
 
 	private Map<String, List<StoredMessage>> readMessages(String hub, List<String> requestIds) {
 		Map<String, List<StoredMessage>> messages = new HashMap<>();
-		RowsById.query(this.jdbc, "SELECT REQUEST_ID, ID, MESSAGE_KEY, ATTEMPTS, BODY, STAMP FROM " + this.messageTable,
+		RowsById.query(this.jdbc,
+				"SELECT REQUEST_ID, ID, MESSAGE_KEY, FAILED_ATTEMPTS, BODY, STAMP FROM " + this.messageTable,
 				"REQUEST_ID", "AND BODY IS NOT NULL", hub, requestIds,
 				(row) -> messages.computeIfAbsent(row.getString(1), (id) -> new ArrayList<>())
 					.add(new StoredMessage(row.getLong(2), row.getString(3), row.getInt(4), row.getBytes(5),
@@ -234,7 +235,7 @@ final class JdbcRequestStore implements RequestStore {
 		return this.access.read(() -> {
 			Map<String, List<MessageInfo>> messages = new HashMap<>();
 			RowsById.query(this.jdbc,
-					"SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, STATUS, SENT_AT, DUE_AT, ATTEMPTS, LAST_ERROR, REQUEST_ID, STARTS FROM "
+					"SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, PHASE, SENT_AT, DUE_AT, FAILED_ATTEMPTS, LAST_ERROR, REQUEST_ID, STARTS FROM "
 							+ this.messageTable,
 					"REQUEST_ID", "AND BODY IS NOT NULL", hub, requestIds,
 					(row) -> messages.computeIfAbsent(row.getString(10), (id) -> new ArrayList<>()).add(info(row)));

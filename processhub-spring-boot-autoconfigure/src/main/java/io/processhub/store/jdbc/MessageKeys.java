@@ -90,10 +90,9 @@ final class MessageKeys {
 	 * id, because a node that has handled the old message removes it by its id.
 	 */
 	private boolean overwrite(JdbcTemplate jdbc, long id, NewMessage message) {
-		return message.dueAt() != null && jdbc.update(
-				"UPDATE " + this.table
-						+ " SET PROCESS_ID = ?, DUE_AT = ?, NAME = ?, BODY = ?, SENT_AT = ?, STAMP = ?, FORMAT = "
-						+ MessageRows.FORMAT + " WHERE ID = ? AND ATTEMPTS = 0 AND STATUS + 0 = " + MessageRows.DELAYED,
+		return message.dueAt() != null && jdbc.update("UPDATE " + this.table
+				+ " SET PROCESS_ID = ?, DUE_AT = ?, NAME = ?, BODY = ?, SENT_AT = ?, STAMP = ?, FORMAT = "
+				+ MessageRows.FORMAT + " WHERE ID = ? AND FAILED_ATTEMPTS = 0 AND PHASE + 0 = " + MessageRows.DELAYED,
 				message.processId(), MessageRows.time(message.dueAt()), message.name(), message.body(),
 				message.sentAt().toEpochMilli(), MessageRows.newStamp(), id) > 0;
 	}
@@ -105,7 +104,7 @@ final class MessageKeys {
 	private boolean freeKey(JdbcTemplate jdbc, long id, NewMessage message) {
 		Replacement replacement = Objects.requireNonNull(this.keyed.replacement(message));
 		List<Integer> phase = jdbc.query(
-				"SELECT STATUS FROM " + this.table + " WHERE ID = ? AND CHAR_LENGTH(MESSAGE_KEY) > 0 FOR UPDATE",
+				"SELECT PHASE FROM " + this.table + " WHERE ID = ? AND CHAR_LENGTH(MESSAGE_KEY) > 0 FOR UPDATE",
 				(row, number) -> row.getInt(1), id);
 		if (phase.isEmpty()) {
 			return false;

@@ -48,7 +48,7 @@ final class MessageQueues {
 
 	private static final int MAX_UNION_PARTS = 32;
 
-	private static final String SELECT = "SELECT PROCESS_ID, ID, MESSAGE_KEY, ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= "
+	private static final String SELECT = "SELECT PROCESS_ID, ID, MESSAGE_KEY, FAILED_ATTEMPTS, CASE WHEN OCTET_LENGTH(BODY) <= "
 			+ MAX_BATCHED_BODY_SIZE + " THEN BODY END AS SMALL_BODY, STAMP";
 
 	private final JdbcTemplate jdbc;
@@ -67,10 +67,10 @@ final class MessageQueues {
 		this.dialect = SingletonSupplier.of(() -> Dialect.of(jdbc));
 		this.readByArray = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()),
 				"SELECT M.* FROM (SELECT UNNEST(?::TEXT[]), UNNEST(?::INT8[]), UNNEST(?::INT8[])) "
-						+ "U (RECIPIENT, AFTER_ID, MAX_ROWS), LATERAL (" + SELECT + " FROM " + table
-						+ " WHERE STATUS = " + MessageRows.WAITING
+						+ "U (RECIPIENT, AFTER_ID, MAX_ROWS), LATERAL (" + SELECT + " FROM " + table + " WHERE PHASE = "
+						+ MessageRows.WAITING
 						+ " AND HUB_ID = ? AND PROCESS_ID BETWEEN RECIPIENT AND RECIPIENT AND ID > AFTER_ID "
-						+ "ORDER BY STATUS, HUB_ID, PROCESS_ID, ID LIMIT MAX_ROWS) M");
+						+ "ORDER BY PHASE, HUB_ID, PROCESS_ID, ID LIMIT MAX_ROWS) M");
 		this.selectBody = "SELECT BODY FROM " + table + " WHERE ID = ? AND BODY IS NOT NULL";
 		this.readBody = new PostgresqlStatement(Objects.requireNonNull(jdbc.getDataSource()), this.selectBody);
 		this.jdbc = jdbc;
@@ -165,7 +165,7 @@ final class MessageQueues {
 
 	private List<MessageInfo> list(MessageStatus status, String rest, Object... arguments) {
 		return this.jdbc.query(
-				"SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, SENT_AT, DUE_AT, ATTEMPTS, LAST_ERROR, STARTS" + rest,
+				"SELECT ID, PROCESS_ID, NAME, MESSAGE_KEY, SENT_AT, DUE_AT, FAILED_ATTEMPTS, LAST_ERROR, STARTS" + rest,
 				(row, number) -> new MessageInfo(row.getLong(1), row.getString(2), row.getString(3), row.getString(4),
 						status, Instant.ofEpochMilli(row.getLong(5)), MessageRows.time(row, 6), row.getInt(7),
 						row.getString(8), row.getInt(9)),
@@ -179,11 +179,11 @@ final class MessageQueues {
 	 * if it expects many messages for the process.
 	 */
 	private String ofProcess(int phase, int limit) {
-		return range(phase, "PROCESS_ID BETWEEN ? AND ? AND ID > ?", "STATUS, HUB_ID, PROCESS_ID", "ID", limit);
+		return range(phase, "PROCESS_ID BETWEEN ? AND ? AND ID > ?", "PHASE, HUB_ID, PROCESS_ID", "ID", limit);
 	}
 
 	private String afterProcess(int phase, int limit) {
-		return range(phase, "PROCESS_ID > ?", "STATUS, HUB_ID", "PROCESS_ID, ID", limit);
+		return range(phase, "PROCESS_ID > ?", "PHASE, HUB_ID", "PROCESS_ID, ID", limit);
 	}
 
 	/**
@@ -193,7 +193,7 @@ final class MessageQueues {
 	 */
 	private String range(int phase, String condition, String constant, String varying, int limit) {
 		Dialect dialect = this.dialect.get();
-		return " FROM " + dialect.usingIndex(this.table, "BY_PROCESS") + " WHERE STATUS = " + phase
+		return " FROM " + dialect.usingIndex(this.table, "BY_PROCESS") + " WHERE PHASE = " + phase
 				+ " AND HUB_ID = ? AND " + condition + " ORDER BY " + dialect.indexOrder(constant, varying) + " LIMIT "
 				+ limit;
 	}

@@ -64,15 +64,15 @@ final class MessageRows {
 	 */
 	static final int FORMAT = 1;
 
-	static final String IF_WAITING = " AND STATUS + 0 = " + WAITING;
+	static final String IF_WAITING = " AND PHASE + 0 = " + WAITING;
 
-	static final String IF_DELAYED = " AND STATUS + 0 = " + DELAYED;
+	static final String IF_DELAYED = " AND PHASE + 0 = " + DELAYED;
 
 	/**
 	 * Selects the retained key of a handled message, but neither the pause of a task nor
 	 * a row that {@link InnodbKeys} has marked as cancelled.
 	 */
-	static final String IF_RETAINED = " AND DUE_AT + 0 > 0 AND STATUS + 0 = " + HANDLED;
+	static final String IF_RETAINED = " AND DUE_AT + 0 > 0 AND PHASE + 0 = " + HANDLED;
 
 	/**
 	 * A further condition whose parameter is the expected stamp, or 0 for any.
@@ -280,8 +280,8 @@ final class MessageRows {
 	}
 
 	private String insertStatement() {
-		return "INSERT INTO " + this.table + " (HUB_ID, PROCESS_ID, STATUS, DUE_AT, MESSAGE_KEY, NAME, BODY, "
-				+ "SENT_AT, REQUEST_ID, STAMP, FORMAT, ATTEMPTS) VALUES " + VALUES;
+		return "INSERT INTO " + this.table + " (HUB_ID, PROCESS_ID, PHASE, DUE_AT, MESSAGE_KEY, NAME, BODY, "
+				+ "SENT_AT, REQUEST_ID, STAMP, FORMAT, FAILED_ATTEMPTS) VALUES " + VALUES;
 	}
 
 	static int phase(NewMessage message) {
@@ -329,7 +329,7 @@ final class MessageRows {
 			.sorted(Comparator.comparingLong(HandledMessage::id))
 			.collect(Collectors.partitioningBy((message) -> message.keepKeyUntil() != null));
 		remove(jdbc, "DELETE FROM " + this.table + where, kept.getOrDefault(false, List.of()));
-		remove(jdbc, "UPDATE " + this.table + " SET STATUS = " + HANDLED + ", DUE_AT = ?, " + ERASE + where,
+		remove(jdbc, "UPDATE " + this.table + " SET PHASE = " + HANDLED + ", DUE_AT = ?, " + ERASE + where,
 				kept.getOrDefault(true, List.of()));
 	}
 
@@ -360,8 +360,8 @@ final class MessageRows {
 	 */
 	boolean fail(JdbcTemplate jdbc, StoredMessage message, int attempts, String error, @Nullable Instant retryAt) {
 		return jdbc.update(
-				"UPDATE " + this.table + " SET STATUS = ?, DUE_AT = ?, ATTEMPTS = ?, LAST_ERROR = ?, " + RESET_RUNS
-						+ " WHERE ID = ? AND ATTEMPTS < ?" + IF_WAITING + IF_STAMP,
+				"UPDATE " + this.table + " SET PHASE = ?, DUE_AT = ?, FAILED_ATTEMPTS = ?, LAST_ERROR = ?, "
+						+ RESET_RUNS + " WHERE ID = ? AND FAILED_ATTEMPTS < ?" + IF_WAITING + IF_STAMP,
 				(retryAt != null) ? DELAYED : FAILED, time(retryAt), attempts, error, message.id(), attempts,
 				message.stamp()) > 0;
 	}
@@ -407,7 +407,7 @@ final class MessageRows {
 	private Map<Long, Long> lockUnhandled(JdbcTemplate jdbc, String hub, List<Long> ids) {
 		Map<Long, Long> found = new HashMap<>();
 		RowsById.query(jdbc, "SELECT ID, STAMP FROM " + RowsById.forLocking(jdbc, this.table), "ID",
-				"AND STATUS + 0 <> " + HANDLED + " ORDER BY ID FOR UPDATE", hub, ids,
+				"AND PHASE + 0 <> " + HANDLED + " ORDER BY ID FOR UPDATE", hub, ids,
 				(row) -> found.put(row.getLong(1), row.getLong(2)));
 		return found;
 	}

@@ -46,9 +46,9 @@ final class OrphanedRows {
 		return this.transaction.change(hub, ids.stream(), () -> {
 			List<SleepRequest> requests = new ArrayList<>();
 			RowsById.query(this.jdbc,
-					"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, STATUS, WAKE_AT, BOOK, CHANGED_AT FROM "
+					"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, PHASE, WAKE_AT, BOOK, UPDATED_AT FROM "
 							+ RowsById.forLocking(this.jdbc, this.table),
-					"AND STATUS < " + JdbcProcessStore.REMOVED + " " + StateRows.lockClause(this.jdbc), hub,
+					"AND PHASE < " + JdbcProcessStore.REMOVED + " " + StateRows.lockClause(this.jdbc), hub,
 					new TreeSet<>(ids), (row) -> {
 						SleepRequest request = decision.apply(new ListedProcess(JdbcProcessStore.process(row, 0),
 								row.getInt(6) == JdbcProcessStore.PASSIVATED, MessageRows.time(row, 7), row.getBytes(8),
@@ -72,9 +72,9 @@ final class OrphanedRows {
 		}
 		long now = this.clock.millis();
 		this.jdbc.batchUpdate(
-				"UPDATE " + this.table + " SET STATUS = " + JdbcProcessStore.PASSIVATED
+				"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.PASSIVATED
 						+ ", REVISION = CASE WHEN EPOCH = ? THEN REVISION ELSE -ABS(REVISION) END, "
-						+ "EPOCH = ?, WAKE_AT = ?, CHANGED_AT = ? WHERE PROCESS_ID = ? AND HUB_ID = ?",
+						+ "EPOCH = ?, WAKE_AT = ?, UPDATED_AT = ? WHERE PROCESS_ID = ? AND HUB_ID = ?",
 				requests.stream().map((request) -> {
 					Instant wakeAt = request.wakeAt();
 					return new @Nullable Object[] { request.epoch(), request.epoch(),

@@ -58,8 +58,8 @@ final class PassivatedRows {
 		this.transaction.executeWithoutResult((status) -> {
 			this.transaction.locks().checkProcesses(hub, sorted.stream().map(SleepRequest::id));
 			this.jdbc.batchUpdate(
-					"UPDATE " + this.table + " SET STATUS = " + JdbcProcessStore.PASSIVATED
-							+ ", WAKE_AT = ?, CHANGED_AT = ? " + "WHERE PROCESS_ID = ? AND HUB_ID = ? AND STATUS <> "
+					"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.PASSIVATED
+							+ ", WAKE_AT = ?, UPDATED_AT = ? " + "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE <> "
 							+ JdbcProcessStore.REMOVED + " AND EPOCH = ? AND REVISION >= ?",
 					sorted.stream().map((request) -> {
 						Instant wakeAt = request.wakeAt();
@@ -76,7 +76,7 @@ final class PassivatedRows {
 
 	List<StoredProcess> find(String hub, Collection<String> ids) {
 		List<StoredProcess> found = new ArrayList<>();
-		RowsById.query(this.jdbc, JdbcProcessStore.SELECT + this.table, "AND STATUS = " + JdbcProcessStore.PASSIVATED,
+		RowsById.query(this.jdbc, JdbcProcessStore.SELECT + this.table, "AND PHASE = " + JdbcProcessStore.PASSIVATED,
 				hub, ids, (row) -> found.add(JdbcProcessStore.process(row, 0)));
 		return found;
 	}
@@ -89,7 +89,7 @@ final class PassivatedRows {
 		Map<String, Long> epochs = new LinkedHashMap<>();
 		AtomicLong bytes = new AtomicLong();
 		this.jdbc.query("SELECT PROCESS_ID, EPOCH, OCTET_LENGTH(SPEC) FROM " + this.table
-				+ " WHERE WAKE_AT <= ? AND HUB_ID = ? AND STATUS = " + JdbcProcessStore.PASSIVATED
+				+ " WHERE WAKE_AT <= ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.PASSIVATED
 				+ " ORDER BY WAKE_AT LIMIT " + limit, (row) -> {
 					if (bytes.getAndAdd(row.getLong(3)) < MAX_DUE_BYTES) {
 						epochs.put(row.getString(1), row.getLong(2));
@@ -112,12 +112,12 @@ final class PassivatedRows {
 			// avoid deadlocks
 			Set<String> passivated = new TreeSet<>();
 			RowsById.query(this.jdbc, "SELECT PROCESS_ID FROM " + RowsById.forLocking(this.jdbc, this.table),
-					"AND STATUS = " + JdbcProcessStore.PASSIVATED + " ORDER BY PROCESS_ID FOR UPDATE", hub,
+					"AND PHASE = " + JdbcProcessStore.PASSIVATED + " ORDER BY PROCESS_ID FOR UPDATE", hub,
 					new TreeSet<>(ids), (row) -> passivated.add(row.getString(1)));
 			if (!passivated.isEmpty()) {
 				this.jdbc.batchUpdate(
-						"UPDATE " + this.table + RemovedRows.REMOVE
-								+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND STATUS = " + JdbcProcessStore.PASSIVATED,
+						"UPDATE " + this.table + RemovedRows.REMOVE + "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = "
+								+ JdbcProcessStore.PASSIVATED,
 						passivated.stream()
 							.map((id) -> new Object[] { RemovedRows.NO_SPEC, RemovedRows.wakeAtOf(now), now, id, hub })
 							.toList());

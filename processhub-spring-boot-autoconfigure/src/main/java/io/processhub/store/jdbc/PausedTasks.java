@@ -33,7 +33,7 @@ final class PausedTasks {
 	void add(String hub, String task) {
 		try {
 			this.access.change(() -> this.jdbc.update("INSERT INTO " + this.table
-					+ " (HUB_ID, PROCESS_ID, MESSAGE_KEY, STATUS, FORMAT, NAME, ATTEMPTS, SENT_AT) VALUES (?, ?, ?, ?, ?, 'pause', 0, 0)",
+					+ " (HUB_ID, PROCESS_ID, MESSAGE_KEY, PHASE, FORMAT, NAME, FAILED_ATTEMPTS, SENT_AT) VALUES (?, ?, ?, ?, ?, 'pause', 0, 0)",
 					hub, PREFIX + task, PREFIX + task, MessageRows.HANDLED, MessageRows.FORMAT));
 		}
 		catch (RuntimeException ex) {

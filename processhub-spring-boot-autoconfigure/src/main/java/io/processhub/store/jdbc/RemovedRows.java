@@ -33,8 +33,8 @@ final class RemovedRows {
 	 * The {@code SET} clause that turns a row into a tombstone without application data.
 	 * Its parameters are {@link #NO_SPEC}, the value of {@link #wakeAtOf}, and the time.
 	 */
-	static final String REMOVE = " SET STATUS = " + JdbcProcessStore.REMOVED
-			+ ", STATE = NULL, BOOK = NULL, SPEC = ?, WAKE_AT = ?, CHANGED_AT = ? ";
+	static final String REMOVE = " SET PHASE = " + JdbcProcessStore.REMOVED
+			+ ", STATE = NULL, BOOK = NULL, SPEC = ?, WAKE_AT = ?, UPDATED_AT = ? ";
 
 	/**
 	 * The value of {@code SPEC} in a tombstone, because the column is not nullable.
@@ -78,9 +78,9 @@ final class RemovedRows {
 			BiPredicate<StoredProcess, Boolean> condition, long now) {
 		List<StoredProcess> removed = new ArrayList<>();
 		RowsById.query(jdbc,
-				"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, STATUS FROM "
+				"SELECT PROCESS_ID, INCARNATION, EPOCH, NODE_NAME, SPEC, PHASE FROM "
 						+ RowsById.forLocking(jdbc, this.table),
-				"AND STATUS <> " + JdbcProcessStore.REMOVED + " " + StateRows.lockClause(jdbc), hub, new TreeSet<>(ids),
+				"AND PHASE <> " + JdbcProcessStore.REMOVED + " " + StateRows.lockClause(jdbc), hub, new TreeSet<>(ids),
 				(row) -> {
 					StoredProcess process = JdbcProcessStore.process(row, 0);
 					if (condition.test(process, row.getInt(6) == JdbcProcessStore.PASSIVATED)) {
@@ -101,8 +101,8 @@ final class RemovedRows {
 		if (!this.backfilledHubs.contains(hub) && !backfill(hub)) {
 			this.backfilledHubs.add(hub);
 		}
-		String old = " WHERE WAKE_AT BETWEEN ? AND ? AND HUB_ID = ? AND STATUS = " + JdbcProcessStore.REMOVED
-				+ " AND CHANGED_AT <= ? ORDER BY WAKE_AT LIMIT " + BATCH_SIZE;
+		String old = " WHERE WAKE_AT BETWEEN ? AND ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.REMOVED
+				+ " AND UPDATED_AT <= ? ORDER BY WAKE_AT LIMIT " + BATCH_SIZE;
 		List<Row> rows;
 		// Continue after the previous batch: databases clean up deleted index entries
 		// late, so a scan from the start would read them again
@@ -125,11 +125,11 @@ final class RemovedRows {
 		boolean found = false;
 		for (Integer slot = slotAfter(-1); slot != null; slot = slotAfter(slot)) {
 			List<Row> rows = find(
-					" WHERE SLOT = ? AND HUB_ID = ? AND STATUS = " + JdbcProcessStore.REMOVED
+					" WHERE SLOT = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.REMOVED
 							+ " AND (WAKE_AT IS NULL OR WAKE_AT < " + WAKE_AT_OFFSET + ") LIMIT " + 20 * BATCH_SIZE,
 					slot, hub);
 			for (int from = 0; from < rows.size(); from += BATCH_SIZE) {
-				change("UPDATE " + this.table + " SET SPEC = ?, WAKE_AT = CHANGED_AT + " + WAKE_AT_OFFSET, hub,
+				change("UPDATE " + this.table + " SET SPEC = ?, WAKE_AT = UPDATED_AT + " + WAKE_AT_OFFSET, hub,
 						rows.subList(from, Math.min(from + BATCH_SIZE, rows.size())), List.of(NO_SPEC));
 			}
 			found |= !rows.isEmpty();
@@ -139,7 +139,7 @@ final class RemovedRows {
 
 	private List<Row> find(String condition, Object... arguments) {
 		return this.transaction
-			.read(() -> this.jdbc.query("SELECT PROCESS_ID, CHANGED_AT FROM " + this.table + condition,
+			.read(() -> this.jdbc.query("SELECT PROCESS_ID, UPDATED_AT FROM " + this.table + condition,
 					(row, number) -> new Row(row.getString(1), row.getLong(2)), arguments));
 	}
 
@@ -154,7 +154,7 @@ final class RemovedRows {
 			Set<String> free = RowsById.lockFree(this.jdbc, this.table, "PROCESS_ID", String.class, hub,
 					rows.stream().map(Row::id).toList());
 			JdbcProcessStore.update(this.jdbc,
-					statement + " WHERE PROCESS_ID = ? AND HUB_ID = ? AND CHANGED_AT = ? AND STATUS = "
+					statement + " WHERE PROCESS_ID = ? AND HUB_ID = ? AND UPDATED_AT = ? AND PHASE = "
 							+ JdbcProcessStore.REMOVED,
 					rows.stream()
 						.filter((row) -> free.contains(row.id()))

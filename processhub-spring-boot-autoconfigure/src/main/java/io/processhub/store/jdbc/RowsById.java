@@ -31,7 +31,7 @@ final class RowsById {
 	 * Query the rows with the given process ids.
 	 * @param select the statement up to its {@code WHERE} clause, as in
 	 * {@code SELECT EPOCH FROM T}
-	 * @param rest the text that follows the id condition, as in {@code AND STATUS = 1}
+	 * @param rest the text that follows the id condition, as in {@code AND PHASE = 1}
 	 * @param ids the process ids, in the order in which their rows are to be locked
 	 */
 	static void query(JdbcTemplate jdbc, String select, String rest, String hub, Collection<String> ids,

@@ -69,7 +69,7 @@ final class StateRows {
 
 		Map<String, Row> rows = new HashMap<>();
 		RowsById.query(jdbc,
-				"SELECT PROCESS_ID, STATUS, INCARNATION, EPOCH, REVISION"
+				"SELECT PROCESS_ID, PHASE, INCARNATION, EPOCH, REVISION"
 						+ (withStates ? ", STATE_VERSION, STATE, BOOK" : "") + " FROM " + from,
 				rest, hub, ids, (row) -> rows.put(row.getString(1), new Row(row.getInt(2), row.getLong(3),
 						row.getLong(4), row.getLong(5), withStates ? state(row) : StoredState.NONE)));
@@ -160,8 +160,8 @@ final class StateRows {
 	}
 
 	private String updateStatement() {
-		return "UPDATE " + this.table + " SET STATE_VERSION = ?, STATE = ?, BOOK = ?, REVISION = ?, CHANGED_AT = ? "
-				+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND STATUS = " + JdbcProcessStore.RUNNING
+		return "UPDATE " + this.table + " SET STATE_VERSION = ?, STATE = ?, BOOK = ?, REVISION = ?, UPDATED_AT = ? "
+				+ "WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE = " + JdbcProcessStore.RUNNING
 				+ " AND EPOCH = ? AND REVISION BETWEEN ? AND ?";
 	}
 

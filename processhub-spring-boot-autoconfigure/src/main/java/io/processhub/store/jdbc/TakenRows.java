@@ -69,11 +69,11 @@ final class TakenRows {
 		// must precede EPOCH in the SET clause, because MySQL would otherwise compare
 		// with the new epoch
 		this.jdbc.batchUpdate(
-				"UPDATE " + this.table + " SET STATUS = " + JdbcProcessStore.RUNNING
+				"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.RUNNING
 						+ ", REVISION = CASE WHEN EPOCH = ? THEN REVISION ELSE -ABS(REVISION) END, "
 						+ "EPOCH = ?, INCARNATION = ?, NODE_NAME = ?, SPEC = ?, "
-						+ "WAKE_AT = NULL, CHANGED_AT = ? WHERE PROCESS_ID = ? AND HUB_ID = ? AND STATUS <> "
-						+ JdbcProcessStore.REMOVED + " AND (EPOCH < ? OR (EPOCH = ? AND STATUS = "
+						+ "WAKE_AT = NULL, UPDATED_AT = ? WHERE PROCESS_ID = ? AND HUB_ID = ? AND PHASE <> "
+						+ JdbcProcessStore.REMOVED + " AND (EPOCH < ? OR (EPOCH = ? AND PHASE = "
 						+ JdbcProcessStore.PASSIVATED + ")) AND (INCARNATION = ? OR 1 = ?)",
 				requests.stream()
 					.map((request) -> new Object[] { request.epoch(), request.epoch(), request.incarnation(),
@@ -133,13 +133,13 @@ final class TakenRows {
 			results.put(request.id(), new TakeResult(request.epoch(), false, StoredState.NONE, true));
 		}
 		JdbcProcessStore.update(this.jdbc, "INSERT INTO " + this.table
-				+ " (PROCESS_ID, HUB_ID, SLOT, STATUS, INCARNATION, EPOCH, REVISION, "
-				+ "NODE_NAME, FORMAT, SPEC, STATE_VERSION, CHANGED_AT) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+				+ " (PROCESS_ID, HUB_ID, SLOT, PHASE, INCARNATION, EPOCH, REVISION, "
+				+ "NODE_NAME, FORMAT, SPEC, STATE_VERSION, UPDATED_AT) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
 				inserts);
 		JdbcProcessStore.update(this.jdbc,
-				"UPDATE " + this.table + " SET STATUS = " + JdbcProcessStore.RUNNING
+				"UPDATE " + this.table + " SET PHASE = " + JdbcProcessStore.RUNNING
 						+ ", INCARNATION = ?, EPOCH = ?, REVISION = 0, "
-						+ "NODE_NAME = ?, SPEC = ?, WAKE_AT = NULL, CHANGED_AT = ? WHERE PROCESS_ID = ? AND HUB_ID = ?",
+						+ "NODE_NAME = ?, SPEC = ?, WAKE_AT = NULL, UPDATED_AT = ? WHERE PROCESS_ID = ? AND HUB_ID = ?",
 				replacements);
 		this.tombstones.add(hub, ended, now);
 		List<StateSave> late = new ArrayList<>();

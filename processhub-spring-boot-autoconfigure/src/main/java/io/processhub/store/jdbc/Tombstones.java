@@ -33,7 +33,7 @@ final class Tombstones {
 
 	/**
 	 * Create an accessor for the tombstone rows in the given table.
-	 * @param phase the {@code STATUS} value of removed processes
+	 * @param phase the {@code PHASE} value of removed processes
 	 */
 	Tombstones(JdbcTemplate jdbc, String table, int phase) {
 		this.jdbc = jdbc;
@@ -64,8 +64,8 @@ final class Tombstones {
 		missing.keySet().removeAll(find(hub, incarnations));
 		if (!missing.isEmpty()) {
 			this.jdbc.batchUpdate(
-					"INSERT INTO " + this.table + " (PROCESS_ID, HUB_ID, SLOT, STATUS, INCARNATION, EPOCH, "
-							+ "REVISION, NODE_NAME, FORMAT, SPEC, STATE_VERSION, WAKE_AT, CHANGED_AT) VALUES (?, ?, 0, "
+					"INSERT INTO " + this.table + " (PROCESS_ID, HUB_ID, SLOT, PHASE, INCARNATION, EPOCH, "
+							+ "REVISION, NODE_NAME, FORMAT, SPEC, STATE_VERSION, WAKE_AT, UPDATED_AT) VALUES (?, ?, 0, "
 							+ this.phase + ", ?, 0, 0, '', 1, ?, 0, ?, ?)",
 					missing.entrySet()
 						.stream()

@@ -162,7 +162,7 @@ class LargeTablesTests {
 		Awaitility.await()
 			.atMost(Duration.ofMinutes(1))
 			.until(() -> jdbc
-				.queryForList("SELECT ID FROM PROCESSHUB_MESSAGE WHERE STATUS = 0 AND PROCESS_ID NOT LIKE '%:ship:'"),
+				.queryForList("SELECT ID FROM PROCESSHUB_MESSAGE WHERE PHASE = 0 AND PROCESS_ID NOT LIKE '%:ship:'"),
 					List::isEmpty);
 	}
 

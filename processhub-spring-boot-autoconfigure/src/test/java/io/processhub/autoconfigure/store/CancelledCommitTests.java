@@ -159,7 +159,7 @@ class CancelledCommitTests {
 		void countUnacknowledgedCommit() {
 			this.standby.require();
 			this.standby
-				.cancelDuring(() -> this.jdbc.update("UPDATE PROCESSHUB_PROCESS SET CHANGED_AT = CHANGED_AT + 1"));
+				.cancelDuring(() -> this.jdbc.update("UPDATE PROCESSHUB_PROCESS SET UPDATED_AT = UPDATED_AT + 1"));
 			this.standby.release();
 		}
 

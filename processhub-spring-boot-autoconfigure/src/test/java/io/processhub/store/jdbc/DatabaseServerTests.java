@@ -243,7 +243,7 @@ class DatabaseServerTests {
 			boolean postgresql = this.server.url().contains(":postgresql:");
 			store().messages()
 				.add("backlog", List.of(new NewMessage("busy", null, "Text", new byte[100], Instant.EPOCH, null)));
-			String columns = "HUB_ID, PROCESS_ID, STATUS, NAME, FORMAT, BODY, ATTEMPTS, SENT_AT";
+			String columns = "HUB_ID, PROCESS_ID, PHASE, NAME, FORMAT, BODY, FAILED_ATTEMPTS, SENT_AT";
 			for (int i = 0; i < 13; i++) {
 				jdbc.update(
 						"INSERT INTO PROCESSHUB_MESSAGE (%1$s) SELECT %1$s FROM PROCESSHUB_MESSAGE WHERE HUB_ID = 'backlog'"

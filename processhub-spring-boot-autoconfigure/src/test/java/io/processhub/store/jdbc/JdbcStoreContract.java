@@ -233,7 +233,7 @@ abstract class JdbcStoreContract extends JournalStoreContract {
 		JdbcTemplate jdbc = new JdbcTemplate(database());
 		// Remove a process as the first release does
 		transaction(TransactionDefinition.PROPAGATION_REQUIRED).executeWithoutResult(
-				(status) -> jdbc.update("UPDATE PROCESSHUB_PROCESS SET STATUS = 2 WHERE PROCESS_ID = ?", "old"));
+				(status) -> jdbc.update("UPDATE PROCESSHUB_PROCESS SET PHASE = 2 WHERE PROCESS_ID = ?", "old"));
 		String withSpec = "SELECT PROCESS_ID FROM PROCESSHUB_PROCESS WHERE HUB_ID = ? AND OCTET_LENGTH(SPEC) > 0";
 		assertThat(jdbc.queryForList(withSpec, String.class, hub)).containsOnly("running", "old");
 		store().forgetRemoved(hub, Duration.ofDays(7));

@@ -161,7 +161,7 @@ class PostgresqlBatchesTests {
 					.containsOnly(true);
 				assertThat(waiting()).extracting(StoredMessage::key).isEqualTo(Stream.ofNullable(sent).toList());
 				assertThat(this.jdbc.queryForList(
-						"SELECT MESSAGE_KEY FROM PROCESSHUB_MESSAGE WHERE STATUS <> 0 ORDER BY ID", String.class))
+						"SELECT MESSAGE_KEY FROM PROCESSHUB_MESSAGE WHERE PHASE <> 0 ORDER BY ID", String.class))
 					.isEqualTo(removed.contains("kept") ? List.of("kept") : List.of());
 			}
 		}
@@ -271,7 +271,7 @@ class PostgresqlBatchesTests {
 	void idIsSettledOnceEarlierWritersHaveEndedEvenDuringABackup() throws SQLException {
 		MessageStore messages = this.store.messages();
 		DataSource others = new DriverManagerDataSource(this.server.url());
-		String insert = "INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, STATUS, NAME, FORMAT, ATTEMPTS, SENT_AT) VALUES ('', '', 0, '', 1, 0, 0)";
+		String insert = "INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, PHASE, NAME, FORMAT, FAILED_ATTEMPTS, SENT_AT) VALUES ('', '', 0, '', 1, 0, 0)";
 		try (Connection backup = others.getConnection(); Connection writer = others.getConnection()) {
 			backup.prepareStatement("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT * FROM PROCESSHUB_MESSAGE")
 				.execute();
@@ -307,7 +307,7 @@ class PostgresqlBatchesTests {
 			try (Connection writer = new DriverManagerDataSource(this.server.url()).getConnection()) {
 				writer.setAutoCommit(false);
 				writer.prepareStatement(
-						"INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, STATUS, NAME, FORMAT, ATTEMPTS, SENT_AT) VALUES ('shop', 'late', 0, '', 1, 0, 0)")
+						"INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, PHASE, NAME, FORMAT, FAILED_ATTEMPTS, SENT_AT) VALUES ('shop', 'late', 0, '', 1, 0, 0)")
 					.execute();
 				messages.add(HUB, List.of(message(null)));
 				IntStream.range(0, 3).forEach((i) -> assertThat(poll(messages)).containsExactly("a"));

@@ -305,7 +305,7 @@ class RowLockTests {
 				});
 			});
 			assertThat(this.jdbc.queryForList(
-					"SELECT CONCAT(MESSAGE_KEY, ' ', STATUS) FROM PROCESSHUB_MESSAGE WHERE HUB_ID = ? AND PROCESS_ID <> 'processhub.commit'",
+					"SELECT CONCAT(MESSAGE_KEY, ' ', PHASE) FROM PROCESSHUB_MESSAGE WHERE HUB_ID = ? AND PROCESS_ID <> 'processhub.commit'",
 					String.class, this.hub))
 				.containsOnly("undone " + MessageRows.DELAYED, "immediate " + MessageRows.WAITING);
 		}

@@ -45,9 +45,9 @@ enum Migration {
 	OWNER(2),
 
 	/**
-	 * Renames {@code PHASE} to {@code STATUS}, which locks out earlier releases.
+	 * Renames two columns, which locks out earlier releases.
 	 */
-	STATUS(3),
+	COLUMNS(3),
 
 	/**
 	 * Adds the table of transaction markers.

@@ -39,7 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
 record OldRequestMessage(long id, String hub, String queue, @Nullable String key, @Nullable Long dueAt, int attempts,
 		long sentAt, byte[] body, JsonNode json) {
 
-	static final String COLUMNS = "ID, HUB_ID, PROCESS_ID, MESSAGE_KEY, DUE_AT, ATTEMPTS, SENT_AT, BODY";
+	static final String COLUMNS = "ID, HUB_ID, PROCESS_ID, MESSAGE_KEY, DUE_AT, FAILED_ATTEMPTS, SENT_AT, BODY";
 
 	private static final String WATCHDOG = "watchdog:";
 

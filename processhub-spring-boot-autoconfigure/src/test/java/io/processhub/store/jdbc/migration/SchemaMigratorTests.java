@@ -280,13 +280,13 @@ class SchemaMigratorTests {
 
 		@Test
 		void statementsOfAnOldNodeFailOnTheNewTables() {
-			List<String> statements = List
-				.of("INSERT INTO PROCESSHUB_PROCESS (PROCESS_ID, HUB_ID, SLOT, PHASE, INCARNATION, EPOCH, REVISION, NODE_NAME, "
-						+ "FORMAT, SPEC, STATE_VERSION, CHANGED_AT) VALUES (' application', ' application', 0, 3, 0, 0, 0, '', 1, '', 0, 0)",
-						"UPDATE PROCESSHUB_PROCESS SET REVISION = 1 WHERE PROCESS_ID = 'a' AND PHASE = 0 AND EPOCH = 1",
-						"INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, PHASE, NAME, SENT_AT, FORMAT, ATTEMPTS) "
-								+ "VALUES ('default', 'a', 3, 'Text', 0, 1, 0)",
-						"UPDATE PROCESSHUB_MESSAGE SET PHASE = 0, DUE_AT = NULL WHERE ID = 0");
+			List<String> statements = List.of(
+					"INSERT INTO PROCESSHUB_PROCESS (PROCESS_ID, HUB_ID, SLOT, PHASE, INCARNATION, EPOCH, REVISION, NODE_NAME, "
+							+ "FORMAT, SPEC, STATE_VERSION, CHANGED_AT) VALUES (' application', ' application', 0, 3, 0, 0, 0, '', 1, '', 0, 0)",
+					"UPDATE PROCESSHUB_PROCESS SET REVISION = 1, CHANGED_AT = 1 WHERE PROCESS_ID = 'a' AND PHASE = 0 AND EPOCH = 1",
+					"INSERT INTO PROCESSHUB_MESSAGE (HUB_ID, PROCESS_ID, PHASE, NAME, SENT_AT, FORMAT, ATTEMPTS) "
+							+ "VALUES ('default', 'a', 3, 'Text', 0, 1, 0)",
+					"UPDATE PROCESSHUB_MESSAGE SET PHASE = 2, ATTEMPTS = 1, DUE_AT = NULL WHERE ID = 0");
 			TestTables.createOld(this.database);
 			statements.forEach(this.jdbc::update);
 			migrator(this.database).migrate(null);

@@ -1,0 +1,12 @@
+-- Renames columns that an earlier release needs to save a process or to read a message, so that it fails on the tables.
+-- Then deletes the internal rows of the process table.
+DO $$ BEGIN
+IF (SELECT VERSION FROM PROCESSHUB_SCHEMA) <> 2 THEN RETURN; END IF;
+
+ALTER TABLE PROCESSHUB_PROCESS RENAME COLUMN CHANGED_AT TO UPDATED_AT;
+ALTER TABLE PROCESSHUB_MESSAGE RENAME COLUMN ATTEMPTS TO FAILED_ATTEMPTS;
+
+DELETE FROM PROCESSHUB_PROCESS WHERE PROCESS_ID LIKE ' %' AND PHASE = 3;
+
+UPDATE PROCESSHUB_SCHEMA SET VERSION = 3;
+END $$;
