@@ -41,7 +41,8 @@ import io.processhub.cluster.tls.TlsMode;
  * @param publicAddress Address at which other nodes reach this node if it is behind NAT,
  * as in a container with published ports, as 'host' or 'host:port'. A host name is
  * resolved once, at startup. If this property is set, 'interface' defaults to any
- * address, and a port in it disables 'port-auto-increment'.
+ * address, and a port in it disables 'port-auto-increment'. By default, other nodes use
+ * the address at which this node listens.
  * @param members Hosts that 'tcp-ip' discovery searches for other members, as 'host' or
  * 'host:port'. A host name may resolve to several addresses. By default the address of
  * this node. With 'jdbc' discovery, the list is only needed while other nodes still use

@@ -136,7 +136,7 @@ class ChangingCodeTests {
 
 	}
 
-	@HubProcess(value = "purse", durable = Durability.STORE, stateVersion = 2)
+	@HubProcess(value = "purse", onDemand = "purse-*", durable = Durability.STORE, stateVersion = 2)
 	static class SecondPurse extends WalletProcess {
 
 	}
