@@ -33,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("database")
 @Tag("slow")
+@Tag("extended")
 class SmallHeapTests {
 
 	private static final List<String> IDS = IntStream.range(0, 1500).mapToObj((i) -> "subscription-" + i).toList();
