@@ -6,6 +6,7 @@
 package io.processhub.engine;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 import org.assertj.core.api.InstanceOfAssertFactories;
@@ -25,13 +26,16 @@ import io.processhub.StartOptions;
 import io.processhub.StartResult.Status;
 import io.processhub.StopFuture;
 import io.processhub.StopOptions;
+import io.processhub.StopReason;
 import io.processhub.StopResult;
+import io.processhub.annotation.Durability;
 import io.processhub.cluster.Lane;
 import io.processhub.directory.SlotCommand;
 import io.processhub.directory.SlotOperation;
 import io.processhub.directory.Slots;
 import io.processhub.engine.TestCluster.Sent;
 import io.processhub.engine.protocol.MessageKind;
+import io.processhub.process.ProcessContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -124,6 +128,30 @@ class ProcessCommandsTests {
 		assertThat(this.cluster.made).as("the user's code does not run for what has failed").isZero();
 		assertThat(this.cluster.directory()).doesNotContainKey(id);
 		assertThat(this.first.hub.contains(id)).isFalse();
+	}
+
+	@Test
+	void instanceWhoseStartTimesOutIsFencedBecauseItsStateIsKept() {
+		TestCluster slow = new TestCluster();
+		List<StopReason> reasons = new ArrayList<>();
+		slow.durability = Durability.STORE;
+		slow.instances = (member) -> () -> new Counter(slow) {
+
+			@Override
+			public void started(ProcessContext context) {
+				slow.advance(TIMEOUT.multipliedBy(2));
+			}
+
+			@Override
+			public void stopping(StopReason reason) {
+				reasons.add(reason);
+			}
+
+		};
+		slow.join("m1").hub.start(List.of(ProcessSpec.of("slow", TestCluster.TYPE)),
+				StartOptions.defaults().withTimeout(TIMEOUT));
+		slow.run();
+		assertThat(reasons).containsExactly(StopReason.FENCED);
 	}
 
 	@Test

@@ -501,7 +501,10 @@ public final class LocalStart {
 				}
 			}
 			if (!epochs.isEmpty()) {
-				this.supervisor.stop(epochs, StopReason.STOPPED);
+				// The row of such a process is kept. An instance that counted as stopped
+				// would
+				// commit its transaction and release its replies without saving its state
+				this.supervisor.stop(epochs, StopReason.FENCED);
 			}
 			return late;
 		});
