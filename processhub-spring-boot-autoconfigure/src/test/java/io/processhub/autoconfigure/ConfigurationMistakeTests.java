@@ -69,7 +69,7 @@ class ConfigurationMistakeTests {
 						    name: orders
 						""", "There is no property 'processhub.claster.name'", "Did you mean 'cluster'?",
 						"The properties under 'processhub' are 'accept-processes', 'cluster', 'dashboard', 'enabled', "
-								+ "'executor', 'hubs', 'messages', 'node-name', 'observations', 'readiness-follows-quorum', "
+								+ "'executor', 'hubs', 'messages', 'node-name', 'observations', 'processes', 'readiness-follows-quorum', "
 								+ "'show-states', 'store', 'warm-up'."),
 				new Mistake("a property of a hub at the top level", """
 						processhub:
