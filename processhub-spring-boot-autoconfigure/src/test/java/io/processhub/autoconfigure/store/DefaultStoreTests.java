@@ -149,7 +149,8 @@ class DefaultStoreTests {
 		TestTables.createOld(this.owner);
 		createGuest();
 		withUser("guest").run((context) -> assertThat(context).getFailure()
-			.hasMessageContainingAll("R__processhub_002_owner.sql", "classpath:io/processhub/store/jdbc/migration/h2"));
+			.hasMessageContainingAll("R__processhub_003_columns.sql",
+					"classpath:io/processhub/store/jdbc/migration/h2"));
 	}
 
 	@ParameterizedTest

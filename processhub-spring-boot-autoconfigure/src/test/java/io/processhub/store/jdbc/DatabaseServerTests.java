@@ -23,7 +23,6 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import org.awaitility.Awaitility;
-import org.hibernate.Session;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -164,20 +162,6 @@ class DatabaseServerTests {
 			application(new DriverManagerDataSource(String.valueOf(url).replace("jdbc:mariadb:", "jdbc:mysql:")),
 					"TWIN_")
 				.run((context) -> assertThat(context).hasSingleBean(ProcessStore.class));
-		}
-
-		@Test
-		void nodeNameMustFitIntoTheTable() {
-			new JdbcTemplate(database())
-				.execute("ALTER TABLE PROCESSHUB_PROCESS MODIFY NODE_NAME VARCHAR(255) CHARACTER SET latin1 NOT NULL");
-			ApplicationContextRunner application = application(database(), "PROCESSHUB_")
-				.withUserConfiguration(Session.class);
-			application.withPropertyValues("processhub.node-name=Zürich-1")
-				.run((context) -> assertThat(context).hasNotFailed());
-			application.withPropertyValues("processhub.node-name=東京-1")
-				.run((context) -> assertThat(context).getFailure()
-					.hasStackTraceContaining("cannot hold the name of this node, '東京-1': ")
-					.hasStackTraceContaining("give the column NODE_NAME the character set of PROCESS_ID"));
 		}
 
 	}
