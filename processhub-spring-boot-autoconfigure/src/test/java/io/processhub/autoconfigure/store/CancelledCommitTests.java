@@ -35,10 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -58,6 +56,7 @@ import io.processhub.store.TakeRequest;
 import io.processhub.store.UncertainCommitException;
 import io.processhub.store.jdbc.JdbcProcessStore;
 import io.processhub.testing.DatabaseServer;
+import io.processhub.testing.TestTables;
 import io.processhub.testing.transaction.TransactionConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -365,10 +364,7 @@ class CancelledCommitTests {
 			this.standby = new AbsentStandby(server.url());
 			DataSource dataSource = new DriverManagerDataSource(server.url());
 			this.jdbc = new JdbcTemplate(dataSource);
-			String platform = server.url().split(":")[1];
-			new ResourceDatabasePopulator(new ClassPathResource("schema-" + platform + ".sql", JdbcProcessStore.class),
-					new ClassPathResource("messages-" + platform + ".sql", JdbcProcessStore.class))
-				.execute(dataSource);
+			TestTables.create(dataSource);
 		}
 
 		@AfterAll
