@@ -127,6 +127,11 @@ public final class HubMetrics implements HubMonitorFactory {
 		}
 
 		@Override
+		public void rowBehind() {
+			meters().rowBehind();
+		}
+
+		@Override
 		public void mailboxFull() {
 			meters().mailboxFull();
 		}
