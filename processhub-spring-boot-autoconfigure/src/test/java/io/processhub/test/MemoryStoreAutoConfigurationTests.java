@@ -89,7 +89,7 @@ class MemoryStoreAutoConfigurationTests {
 		given(dataSource.getConnection().createStatement().executeQuery(anyString()))
 			.willThrow(new SQLSyntaxErrorException("No such table", "42501"));
 		assertFails(this.runner.withBean(DataSource.class, () -> dataSource)
-			.withPropertyValues("processhub.store.type=jdbc"), "'processhub.store.type' to 'memory'");
+			.withPropertyValues("processhub.store.type=jdbc"), "or to 'memory' for tests");
 	}
 
 	private static void assertFails(ApplicationContextRunner runner, String remedy) {

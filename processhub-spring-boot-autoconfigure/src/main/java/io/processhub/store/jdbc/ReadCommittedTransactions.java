@@ -66,7 +66,7 @@ final class ReadCommittedTransactions extends TransactionTemplate {
 		this.locks = new LockTimeouts(dataSource, tablePrefix, clock);
 		this.waits = new ReplicationWaits(clock);
 		this.barrier = new ReplicationBarrier(dataSource,
-				new TransactionMarkers(dataSource, tablePrefix + "PROCESS", clock), this.waits);
+				new TransactionMarkers(dataSource, tablePrefix + "TRANSACTION", clock), this.waits);
 		setTransactionManager(new StoreTransactionManager(dataSource, this.waits, this.barrier));
 		// Never join a transaction that the application has open on this thread
 		setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);

@@ -40,7 +40,8 @@ class OperatingTests {
 	void processLeavesADrainedNodeAndCanReturnAfterwards(@Autowired NodeMaintenance maintenance,
 			@Autowired ProcessHubTester tester) {
 		tester.startNode("node-2");
-		this.hub.start(ProcessSpec.of("payment-1", "payment")).join();
+		// Without the tag, the drain would passivate the process instead of migrating it
+		this.hub.start(ProcessSpec.of("payment-1", "payment").withTag("payments")).join();
 		maintenance.relocate("payment-1", "node-2");
 		awaitPaymentOn("node-2");
 		maintenance.begin("node-2");
