@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterAll;
@@ -18,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.processhub.store.MessageStore;
 import io.processhub.store.NewMessage;
 import io.processhub.store.StateCommit;
+import io.processhub.store.StoredRequest;
 import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
 import io.processhub.store.TakenRequests;
@@ -80,18 +81,30 @@ class WorkflowSimulationTests {
 	@Test
 	void admissionThatIgnoresCancellationsIsFound() {
 		assertAdmissionBugIsFound("began after its cancellation", (store, ids) -> {
-			store.beginRequests("sim", ids);
-			return store.findExisting("sim", ids.keySet());
+			store.reliableMessages().beginRequests("sim", ids);
+			return store.reliableMessages().findExisting("sim", ids.keySet());
 		});
 	}
 
 	@Test
 	void admissionThatIsNotRecordedIsFound() {
-		assertAdmissionBugIsFound("reported as not run", (store, ids) -> store.findExisting("sim", ids.keySet()));
+		assertAdmissionBugIsFound("reported as not run", (store, ids) -> {
+			// Refuse cancelled requests, so that no other violation hides this one
+			Set<String> uncancelled = store.list("sim", "", "", Integer.MAX_VALUE)
+				.stream()
+				.flatMap((row) -> store.reliableMessages()
+					.listRequests("sim", row.process().id(), Integer.MAX_VALUE)
+					.stream())
+				.filter((request) -> request.cancellation() == null)
+				.map(StoredRequest::id)
+				.collect(Collectors.toSet());
+			return store.reliableMessages()
+				.findExisting("sim", ids.keySet().stream().filter((id) -> uncancelled.contains(ids.get(id))).toList());
+		});
 	}
 
 	private static void assertAdmissionBugIsFound(String symptom,
-			BiFunction<MessageStore, Map<Long, String>, Set<Long>> admission) {
+			BiFunction<SimulatedStore, Map<Long, String>, Set<Long>> admission) {
 		SimulationPlan plan = new CancellationsPlan() {
 
 			@Override
@@ -100,7 +113,7 @@ class WorkflowSimulationTests {
 
 					@Override
 					Set<Long> beginRequests(Map<Long, String> ids) {
-						return admission.apply(reliableMessages(), ids);
+						return admission.apply(this, ids);
 					}
 
 				};

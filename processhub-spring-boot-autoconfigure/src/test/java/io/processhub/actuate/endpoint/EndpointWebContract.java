@@ -523,7 +523,7 @@ abstract class EndpointWebContract {
 	void openRequestsNeedAProcessId() {
 		String requests = "/processhub/orders/requests";
 		assertThat(List.of("/wallet-a/1", "?id=wallet-a/1", "/?id=wallet-a/1"))
-			.allSatisfy((id) -> assertThat(get(requests + id, 200)).isEqualTo("{\"requests\":[]}"));
+			.allSatisfy((id) -> assertThat(get(requests + id, 200)).isEqualTo("{\"openRequests\":0,\"requests\":[]}"));
 		assertThat(reason(get(requests, 400))).contains("requests/<id>");
 		assertThat(reason(get(requests + "?process=a", 400))).contains("Use 'id'");
 	}
