@@ -42,7 +42,7 @@ public record CapturedState(long epoch, byte @Nullable [] state, @Nullable Snaps
 	}
 
 	/**
-	 * What remains to be known of a suspended process whose state has been saved.
+	 * The details of a suspended process whose state has been saved.
 	 *
 	 * @param wakeAt when the first reminder is due, or {@code null} if there is none
 	 * @param hasWork whether the instance had a timer or a subscriber

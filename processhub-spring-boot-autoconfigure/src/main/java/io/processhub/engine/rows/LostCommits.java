@@ -229,7 +229,7 @@ public final class LostCommits implements WarningSource {
 		void fence(String id);
 
 		/**
-		 * Make all nodes check what they remember of the store.
+		 * Make all nodes compare their processes and messages with the store.
 		 */
 		void onLoss();
 

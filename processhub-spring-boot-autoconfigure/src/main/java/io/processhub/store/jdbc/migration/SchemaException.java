@@ -36,7 +36,7 @@ public final class SchemaException extends IllegalStateException {
 	}
 
 	/**
-	 * Return what is wrong.
+	 * Return the description of the problem.
 	 * @return the description of the problem
 	 */
 	public String getProblem() {
@@ -44,7 +44,7 @@ public final class SchemaException extends IllegalStateException {
 	}
 
 	/**
-	 * Return what the user can do.
+	 * Return the remedy for the user.
 	 * @return the description of the remedy
 	 */
 	public String getRemedy() {
