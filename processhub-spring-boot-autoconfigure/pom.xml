@@ -471,6 +471,7 @@
 										<sourceFileInclude>io/processhub/store/Replacement.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/RequestChange.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/RequestResolution.java</sourceFileInclude>
+										<sourceFileInclude>io/processhub/store/Run*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/State*.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/StoreCodec.java</sourceFileInclude>
 										<sourceFileInclude>io/processhub/store/Stored*.java</sourceFileInclude>
