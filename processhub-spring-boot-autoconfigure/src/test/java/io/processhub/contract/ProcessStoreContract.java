@@ -20,7 +20,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.util.ReflectionUtils;
 
 import io.processhub.directory.Slots;
 import io.processhub.store.EntryVersion;
@@ -36,7 +35,6 @@ import io.processhub.store.TakeRequest;
 import io.processhub.store.TakeResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * What every {@link ProcessStore} must do. Extend this class to test your own.
@@ -131,7 +129,6 @@ public abstract class ProcessStoreContract {
 	void saveDoesNotOverwriteAnEntryThatLacksItsBase() {
 		take(1, 10);
 		save(10, 1, "a");
-		assumeVersions();
 		assertThat(store().save(HUB, List.of(new StateSave(this.id, 10, 3, state("c"), 2)))).containsExactly(false);
 		assertThat(store().versions(HUB, List.of(this.id, "missing")))
 			.isEqualTo(Map.of(this.id, new EntryVersion(EntryVersion.Status.RUNNING, 10, 1)));
@@ -145,7 +142,6 @@ public abstract class ProcessStoreContract {
 	void passivationAndBackupCopyNeedTheirBase() {
 		take(1, 10);
 		save(10, 1, "a");
-		assumeVersions();
 		assertThat(store().sleep(HUB, List.of(new SleepRequest(this.id, 10, null, 2)))).containsExactly(false);
 		assertThat(text(takeWithCopy(20, new StateSave(this.id, 10, 3, state("c"), 2)))).isEqualTo("a");
 		assertThat(text(takeWithCopy(30, new StateSave(this.id, 25, 3, state("c"), 1)))).isEqualTo("a");
@@ -155,7 +151,6 @@ public abstract class ProcessStoreContract {
 	@Test
 	void removalIsConfirmedOnlyIfItLeavesATombstone() {
 		take(1, 10);
-		assumeVersions();
 		RemoveRequest existing = new RemoveRequest(this.id, 1, 0, 0);
 		assertThat(store().removeAndConfirm(HUB, List.of(existing, new RemoveRequest("missing", 1, 0, 0))))
 			.containsExactly(existing);
@@ -291,7 +286,6 @@ public abstract class ProcessStoreContract {
 
 	@Test
 	void conditionalPassivationRaisesTheEpochAndKeepsTheState() {
-		assumeTrue(supportsConditionalPassivation());
 		Instant wakeAt = Instant.parse("2002-02-03T04:05:06.789Z");
 		take(1, 10);
 		save(10, 5, "a");
@@ -323,10 +317,6 @@ public abstract class ProcessStoreContract {
 		remove(1, 0);
 		assertThat(store().sleepIf(HUB, List.of(this.id), (entry) -> new SleepRequest(this.id, 20, null))).isEmpty();
 		assertThat(asleep()).isEmpty();
-	}
-
-	private boolean supportsConditionalPassivation() {
-		return !ReflectionUtils.findMethod(store().getClass(), "sleepIf", (Class<?>[]) null).isDefault();
 	}
 
 	@Test
@@ -581,14 +571,6 @@ public abstract class ProcessStoreContract {
 
 	private static TakeRequest request(String id, long incarnation, long epoch, TakeCause cause) {
 		return new TakeRequest(id, 7, incarnation, epoch, "node", bytes("{}"), cause);
-	}
-
-	/**
-	 * Skip the test for a custom store that never loses a commit, and therefore reports
-	 * no revisions.
-	 */
-	private void assumeVersions() {
-		assumeTrue(version().revision() != Long.MAX_VALUE, "The store does not implement the optional versions");
 	}
 
 	private EntryVersion version() {
